@@ -3,10 +3,11 @@
 @import java.util.List
 @param Frame frame
 @param List<Fix> fixes
+@param boolean ranked = false
 @if(!fixes.isEmpty())
   <div class="actions">
     @for(var fix : fixes)
-      @template.fix(frame = frame, fix = fix)
+      @template.fix(frame = frame, fix = fix, css = ranked && !fix.equals(fixes.getFirst()) ? "quiet" : null)
     @endfor
   </div>
 @endif

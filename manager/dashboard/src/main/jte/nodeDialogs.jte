@@ -27,6 +27,9 @@
         </tbody>
       </table>
     @endif
+    @for(var warning : view.leaving().getDrainList())
+      <p><strong>${warning}</strong></p>
+    @endfor
     @if(view.drain().hasVolumes())
       <p>
         A drain moves no data. To keep these tasks running, first
@@ -78,7 +81,9 @@
   fields = view.actions().fields(),
   content = @`
     <p>Its tasks start elsewhere. The data in its volumes stays on its disk. To come back, it has to join again.</p>
-    <p>A task whose volume is there starts with an empty one, or waits if that volume has a recorded home.</p>
+    @for(var warning : view.leaving().getRemovalList())
+      <p><strong>${warning}</strong></p>
+    @endfor
     @if(!view.actions().down())
       <label class="check"><input type="checkbox" name="force" value="1"> Remove it although it is running</label>
     @endif

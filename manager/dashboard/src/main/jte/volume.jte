@@ -14,6 +14,25 @@
     @endfor
   `,
   content = @`
+    @for(var copies : view.copies())
+      @if(!copies.ways().isEmpty())
+        <section class="section">
+          @template.heading(title = "What you can do", note = "about the data on " + copies.home() + ", safest first")
+          @template.table(head = @`
+            <th>Choice</th>
+            <th><span class="sr-only">Action</span></th>
+          `, rows = @`
+            @for(var way : copies.ways())
+              !{var css = way.equals(copies.ways().getFirst()) ? "fix" : "quiet";}
+              <tr>
+                <td class="wide">${way.text()}</td>
+                <td class="num wide">@template.fix(frame = frame, fix = way.fix(), css = css)</td>
+              </tr>
+            @endfor
+          `)
+        </section>
+      @endif
+    @endfor
     @template.problems(frame = frame, problems = view.problems(), here = "/volumes/" + view.name())
     @template.labelNode(frame = frame, label = view.standbyLabel())
     <section class="section">

@@ -13,10 +13,19 @@
 <section class="section">
   @template.heading(title = "Copies", note = where)
   <div class="stack">
-    @if(copies.standby().isPresent())
+    @if(copies.standby().isPresent() && !copies.old().contains(copies.standby().get()))
       !{var standby = copies.standby().get();}
       <p>${standby.node()} has a standby copy from @template.age(age = standby.at()) ago.</p>
     @endif
+    @for(var old : copies.old())
+      <p>
+        ${old.node()} has an old copy from @template.age(age = old.at()) ago, set aside for a day.
+        @if(may)
+          !{var dialog = "old-" + old.at().at().toEpochMilli() + copies.id().substring(name.length());}
+          <button class="plain" data-dialog="${dialog}">Use it…</button>
+        @endif
+      </p>
+    @endfor
     @for(var gap : copies.gaps())
       <p>@template.status(mark = Mark.WARN, text = gap)</p>
     @endfor
@@ -26,7 +35,7 @@
       <p>The schedule of its backups is <code>${copies.schedule()}</code>. <a href="${settings}">Change…</a></p>
     @endif
     @if(hasActions)
-      @template.fixes(frame = frame, fixes = copies.actions())
+      @template.fixes(frame = frame, fixes = copies.actions(), ranked = !copies.ways().isEmpty())
     @endif
     @if(!copies.backups().isEmpty())
       @template.table(head = @`

@@ -1,4 +1,5 @@
 @import dev.muster.manager.dashboard.view.volume.VolumeCopies
+@import dev.muster.manager.service.volume.VolumeAdvice.Action
 @import java.util.Map
 @param VolumeCopies copies
 @param String name
@@ -9,7 +10,7 @@
     id = "backup" + suffix,
     path = "/do/backup-volume",
     title = "Back up " + name + " now?",
-    command = "muster volume backup " + copies.id(),
+    command = "muster volume backup " + copies.id().replace("@", " --node "),
     button = "Back up",
     fields = fields,
     content = @`
@@ -34,7 +35,7 @@
         <p><strong>${copies.newest()}</strong></p>
       @endif
       @template.backupChoice(copies = copies)
-      @template.confirmation(label = "Type the volume's name")
+      @template.volumeConfirmation(safer = copies.saferThan("restore" + suffix))
     `)
   @template.dialog(
     id = "restore-as" + suffix,
@@ -75,13 +76,13 @@
     id = "promote" + suffix,
     path = "/do/promote-volume",
     title = "Use the copy on " + standby.node() + ", and lose what was written after " + standby.at().clock() + " UTC?",
-    command = "muster volume promote " + (copies.hasNewerBackup() ? "--force " : "") + copies.id(),
+    command = "muster volume promote " + (copies.offers().needsForce() ? "--force " : "") + copies.id(),
     button = "Fail over",
-    fields = copies.hasNewerBackup() ? Map.of("volume", copies.id(), "force", "true") : fields,
+    fields = copies.offers().needsForce() ? Map.of("volume", copies.id(), "force", "true") : fields,
     content = @`
       <p>
-        The tasks that use ${name} start on ${standby.node()}. If ${copies.home()} comes back, it stops its tasks and
-        sets its data aside for a day.
+        The tasks that use ${name} start on ${standby.node()}. When ${copies.home()} is up, it stops its tasks and
+        sets any data that it has aside for a day.
       </p>
       @if(!copies.newest().isEmpty())
         <p><strong>${copies.newest()}</strong></p>
@@ -92,31 +93,60 @@
           empty.
         </p>
       @endif
-      @template.confirmation(label = "Type the volume's name")
+      @template.volumeConfirmation(safer = copies.saferThan("promote" + suffix))
     `)
 @endif
-@if(copies.offers().forget() != VolumeCopies.Forget.NO)
-  !{var rejoined = copies.offers().forget() == VolumeCopies.Forget.REJOINED;}
-  @template.dialog(
-    id = "forget" + suffix,
-    path = "/do/forget-volume",
-    title = rejoined ? "Use the data of " + name + " on " + copies.home() + "?"
-      : "Go on without the data of " + name + "?",
-    command = "muster volume forget " + copies.id(),
-    button = rejoined ? "Use the data" : "Go on without the data",
-    fields = fields,
-    content = @`
-      @if(rejoined)
-        <p>${copies.home()} has joined again as a new node. The tasks start there, with the data on its disk.</p>
-      @else
+@for(var way : copies.ways())
+  @if(way.is(Action.ADOPT))
+    @template.dialog(
+      id = way.fix().dialog(),
+      path = "/do/adopt-volume",
+      title = "Use what " + way.node() + " has in " + name + (way.sameData() ? "?" : ", and lose all that it lacks?"),
+      command = way.way().command(),
+      button = way.sameData() ? "Use the data" : "Give up the other data",
+      fields = Map.of("volume", name, "node", way.way().nodeId()),
+      content = @`
+        @if(way.sameData())
+          <p>${way.node()} has this volume's data, and no copy is newer. The tasks start there.</p>
+        @else
+          <p>
+            The tasks start on ${way.node()} with <strong>older, different or no files</strong>. A standby copy is
+            kept for a day, and no backup is deleted.
+          </p>
+        @endif
+        @template.volumeConfirmation(safer = copies.saferThan(way.fix().dialog()))
+      `)
+  @elseif(way.is(Action.FORGET))
+    @template.dialog(
+      id = way.fix().dialog(),
+      path = "/do/forget-volume",
+      title = "Go on without the data of " + name + "?",
+      command = way.way().command(),
+      button = "Go on without the data",
+      fields = fields,
+      content = @`
         <p>
           The cluster forgets that the data is on ${copies.home()}, and deletes nothing there. The tasks start with an
           <strong>empty volume</strong>, unless another node has one of this name.
         </p>
-      @endif
+        @template.volumeConfirmation(safer = copies.saferThan(way.fix().dialog()))
+      `)
+  @endif
+@endfor
+@for(var old : copies.old())
+  !{var at = old.at().at();}
+  @template.dialog(
+    id = "old-" + at.toEpochMilli() + suffix,
+    path = "/do/promote-volume",
+    title = "Use the old copy on " + old.node() + ", and lose what was written after " + old.at().clock() + " UTC?",
+    command = "muster volume promote --force --at " + at + " " + copies.id(),
+    button = "Replace the data",
+    fields = Map.of("volume", copies.id(), "force", "true", "at", at.toString()),
+    content = @`
+      <p>${copies.stops()} The replaced data stays on its node for a day.</p>
       @template.confirmation(label = "Type the volume's name")
     `)
-@endif
+@endfor
 @for(var operation : copies.operations())
   @if(operation.cancellable())
     @template.dialog(

@@ -22,7 +22,7 @@
       <ol class="well lines last" id="last-lines" data-lines="/lines?tail=10&amp;task=${why.task()}"
           aria-label="Last lines of the task that failed"></ol>
     @endif
-    @template.fixes(frame = frame, fixes = why.fixes())
+    @template.fixes(frame = frame, fixes = why.fixes(), ranked = true)
     @if(!why.original().isEmpty())
       <details id="original" class="original" data-keep="${Integer.toString(why.original().hashCode())}">
         <summary>Original error</summary>

@@ -44,7 +44,7 @@ class DashboardRolesTest {
         viewer /volumes/{name...}/settings GET:/times
         operator plan-volume-settings volume-settings
         operator volume-size remove-volume check-volume plan-prune prune-node
-        operator backup-volume restore-volume move-volume promote-volume forget-volume cancel-operation
+        operator backup-volume restore-volume move-volume promote-volume adopt-volume forget-volume cancel-operation
         admin availability node-label node-setting node-unlabel node-role remove-node
 
         viewer /routes /networks /secrets /configs

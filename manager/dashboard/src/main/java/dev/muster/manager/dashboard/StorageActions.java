@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import com.google.protobuf.Timestamp;
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.ForgetVolumeRequest;
@@ -25,6 +27,7 @@ record StorageActions(Calls calls) {
                 .add("move-volume", StorageCalls.moveVolume().rule(), StorageActions::move)
                 .add("restore-volume", StorageCalls.restoreVolume().rule(), StorageActions::restore)
                 .add("promote-volume", StorageCalls.promoteVolume().rule(), StorageActions::promote)
+                .add("adopt-volume", StorageCalls.adoptVolume().rule(), StorageActions::adopt)
                 .add("forget-volume", StorageCalls.forgetVolume().rule(), StorageActions::forget)
                 .add(
                         "cancel-operation",
@@ -33,7 +36,8 @@ record StorageActions(Calls calls) {
     }
 
     private Done backup(Form form) {
-        var request = BackupVolumeRequest.newBuilder().setName(form.text("volume"));
+        var id = form.text("volume").split("@", 2);
+        var request = BackupVolumeRequest.newBuilder().setName(id[0]).setNode(id.length > 1 ? id[1] : "");
         return begun("backup", calls.call(StorageCalls.backupVolume(), request.build()));
     }
 
@@ -54,11 +58,7 @@ record StorageActions(Calls calls) {
         } else if (request.getNewName().isEmpty()) {
             throw new HttpFailure(400, "Give the new volume a name.");
         }
-        try {
-            request.setAt(Timestamps.of(Instant.parse(form.text("at"))));
-        } catch (DateTimeParseException _) {
-            throw new HttpFailure(400, "at is not a time such as 2026-01-02T03:00:00Z: " + form.text("at"));
-        }
+        request.setAt(time(form));
         return begun("restore", calls.call(StorageCalls.restoreVolume(), request.build()));
     }
 
@@ -66,14 +66,33 @@ record StorageActions(Calls calls) {
         confirm(form);
         var request =
                 PromoteVolumeRequest.newBuilder().setName(form.text("volume")).setForce(form.has("force"));
+        if (form.has("at")) {
+            request.setAt(time(form));
+        }
         return begun("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
+    }
+
+    private static Timestamp time(Form form) {
+        try {
+            return Timestamps.of(Instant.parse(form.text("at")));
+        } catch (DateTimeParseException _) {
+            throw new HttpFailure(400, "at is not a time such as 2026-01-02T03:00:00Z: " + form.text("at"));
+        }
+    }
+
+    private Done adopt(Form form) {
+        confirm(form);
+        var request =
+                AdoptVolumeRequest.newBuilder().setName(form.text("volume")).setNode(form.text("node"));
+        var warnings = calls.call(StorageCalls.adoptVolume(), request.build()).getWarningsList();
+        return new Done(form.text("volume") + " now uses the data of that node.").withWarnings(warnings);
     }
 
     private Done forget(Form form) {
         confirm(form);
         var request = ForgetVolumeRequest.newBuilder().setName(form.text("volume"));
         var warnings = calls.call(StorageCalls.forgetVolume(), request.build()).getWarningsList();
-        return new Done(form.text("volume") + " no longer waits for its lost node.").withWarnings(warnings);
+        return new Done(form.text("volume") + " no longer waits for its data.").withWarnings(warnings);
     }
 
     private Done cancel(Form form) {

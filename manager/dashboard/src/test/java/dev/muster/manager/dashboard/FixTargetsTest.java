@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.Cluster;
+import dev.muster.api.DataVersion;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Explained;
 import dev.muster.api.FollowFailure;
@@ -31,6 +32,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.VolumeListStatus;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
@@ -110,8 +112,8 @@ class FixTargetsTest {
         var model = model();
         for (var found : model.health().problems()) {
             var problem = model.problems(found.getId(), found.getTopic()).getFirst();
-            // Only a migration has no buttons.
-            assertThat(problem.reason()).doesNotContainPattern("muster (?!migrate )[a-z]+ ");
+            // Only a migration and a clone have no buttons.
+            assertThat(problem.reason()).doesNotContainPattern("muster (?!migrate |swarm leave )[a-z]+ ");
             problem.fixes().forEach(this::checkTarget);
             first.putIfAbsent(problem.name(), problem.fixes().getFirst().label());
         }
@@ -188,7 +190,8 @@ class FixTargetsTest {
         var first = cluster.state().node("node1").orElseThrow().getStatus().getAddress();
         cluster.node("node2", node -> {
             node.getDescriptionBuilder().getNetworkBuilder().addSilentHosts(first);
-            return node;
+            node.addClonesBuilder().setAddress("192.0.2.9");
+            return node.setVolumeList(VolumeListStatus.getDefaultInstance());
         });
         cluster.run(MINUTE);
         cluster.node("node1", node -> {
@@ -206,6 +209,8 @@ class FixTargetsTest {
                 .setId("cache@node1")
                 .setBackupFailure(FAILURE)
                 .build());
+        var missing = volume("missing", "node2").setVersion(DataVersion.getDefaultInstance());
+        cluster.put(missing.setPolicy(missing.getPolicy()).build());
         cluster.put(FollowedStack.newBuilder()
                 .setId("blog")
                 .setFailure(FollowFailure.newBuilder().setError("refused"))
@@ -325,11 +330,10 @@ class FixTargetsTest {
     }
 
     @Test
-    void aLostVolumeOffersItsBestCopyAndNamesNoCommand() {
-        var backup = VolumeBackup.getDefaultInstance();
+    void aLostVolumeOffersItsSafestWayAndNamesNoCommand() {
         var volumes = List.of(
                 volume("copied", "node3").setStandby(StandbyCopy.newBuilder().setNodeId("node2")),
-                volume("saved", "node3").addBackups(backup),
+                volume("saved", "removed").addBackups(VolumeBackup.getDefaultInstance()),
                 volume("lost", "removed"));
         volumes.forEach(volume -> createWaiting(volume.getName()));
         cluster.nodeState("node3", NodeState.NODE_DOWN);
@@ -344,7 +348,7 @@ class FixTargetsTest {
         }
 
         assertThat(checkedFixes())
-                .containsEntry("copied", "Fail over to node2…")
+                .containsEntry("copied", "Check node3")
                 .containsEntry("saved", "Restore…")
                 .containsEntry("lost", "Start without its data…");
         var promotion = StorageOperation.newBuilder().setId("op").setType(StorageOperation.Type.PROMOTE);

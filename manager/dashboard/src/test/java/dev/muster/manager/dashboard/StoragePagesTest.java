@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.BackupTarget;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.DataVersion;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.Repository;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageFailure;
@@ -13,6 +17,7 @@ import dev.muster.api.TaskCommand;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.VolumeListStatus;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
@@ -121,12 +126,14 @@ class StoragePagesTest {
         db.setHome("gone");
         record();
         assertThat(page("volumes/db"))
-                .contains("/nodes/elm", "Use the data on elm…", "/do/forget-volume")
+                .contains("/nodes/elm", "Use the data on elm…", "/do/adopt-volume")
                 .doesNotContain("not in use", ": muster");
-        assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("has joined again");
+        assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("use the same data");
 
-        assertThat(post("forget-volume", Map.of("volume", "db", "name", "bd"))).contains("is not db");
-        assertThat(post("forget-volume", Map.of("volume", "db", "name", "db"))).contains("no longer waits");
+        assertThat(post("adopt-volume", Map.of("node", "elm", "volume", "db", "name", "bd")))
+                .contains("is not db");
+        assertThat(post("adopt-volume", Map.of("node", "elm", "volume", "db", "name", "db")))
+                .contains("now uses");
         assertThat(managers.state().volumes().get("db").getHome()).isEqualTo("elm");
     }
 
@@ -260,5 +267,95 @@ class StoragePagesTest {
         assertThat(exchange.answer())
                 .contains("3.15MB", "disabled>Restore… <small>Needs the role operator")
                 .doesNotContain("/do/restore", "data-remote-dialog", "type=\"submit\"");
+    }
+
+    private static DataVersion version(long generation) {
+        return DataVersion.newBuilder().setId("a").setGeneration(generation).build();
+    }
+
+    private void report(String nodeId, ReportedVolume.Builder found) {
+        var node = managers.state().node(nodeId).orElseThrow().toBuilder()
+                .setVolumeList(VolumeListStatus.getDefaultInstance());
+        managers.log.propose(changes()
+                .update(node.build())
+                .create(found.setId("db@" + nodeId)
+                        .setName("db")
+                        .setNodeId(nodeId)
+                        .build())
+                .build());
+    }
+
+    /** The service shop has run on generation 2, which the standby copy has too. */
+    private void homeReturnsWith(ReportedVolume.Builder found) {
+        var spec = Specs.service("shop");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("db")
+                .setTarget("/db");
+        managers.control
+                .services()
+                .create(CreateServiceRequest.newBuilder().setSpec(spec).build());
+        db.addOwners("shop.").setVersion(version(2)).getStandbyBuilder().setVersion(version(2));
+        record();
+        report("elm", found);
+        report("oak", ReportedVolume.newBuilder().putStandby(0, version(2)));
+    }
+
+    @Test
+    void anOlderDiskOffersTheNewerCopyBeforeItsOwnData() {
+        homeReturnsWith(ReportedVolume.newBuilder()
+                .setContent(ReportedVolume.Content.FILLED)
+                .setVersion(version(1)));
+        for (String path : List.of("", "services/shop", "volumes/db")) {
+            assertThat(page(path))
+                    .as(path)
+                    .containsSubsequence(
+                            "has outdated data on elm",
+                            "Fail over to oak…",
+                            "\"quiet\" data-remote-dialog=\"adopt-elm\"")
+                    .doesNotContain(": muster volume");
+        }
+        assertThat(page("volumes")).contains("db has outdated data on elm");
+        assertThat(page("volumes/db"))
+                .contains("and lose all that it lacks?")
+                .doesNotContain("promote --force", "/do/backup-volume", "/do/move-volume");
+        assertThat(post("adopt-volume", Map.of("volume", "db", "node", "elm", "name", "db")))
+                .contains("loses what that lacks");
+    }
+
+    @Test
+    void aMissingDiskIsLookedForBeforeDataIsGivenUp() {
+        homeReturnsWith(ReportedVolume.newBuilder());
+        assertThat(page(""))
+                .containsSubsequence(
+                        "Mount the disk",
+                        "Check elm",
+                        "\"quiet\" data-remote-dialog=\"promote\"",
+                        "Start without its data…");
+        assertThat(page("volumes/db")).contains("promote --force db", "There is a safer way.");
+        assertThat(page("nodes/elm")).contains("tasks wait for the volumes db");
+        assertThat(post("forget-volume", Map.of("volume", "db", "name", "bd"))).contains("is not db");
+        assertThat(post("forget-volume", Map.of("volume", "db", "name", "db"))).contains("no longer waits");
+    }
+
+    @Test
+    void eachOldCopyCanBePromoted() {
+        var copy = db.getStandby().toBuilder().setReplaced(true);
+        db.clearStandby().setOldCopy(copy.setAside("second").build());
+        db.addOlderCopies(copy.setAside("first").setAt(Timestamps.of(backedUp)));
+        record();
+        assertThat(page("volumes/db")).containsSubsequence("has an old copy", "has an old copy", "--at " + backedUp);
+        post("promote-volume", Map.of("volume", "db", "name", "db", "force", "true", "at", backedUp.toString()));
+        assertThat(operation().getVolumes(0).getAside()).isEqualTo("first");
+    }
+
+    @Test
+    void theVolumeOfOneNodeIsFoundByItsNameAndBackedUp() {
+        db.setId("db@elm").setImplicit(true).clearStandby().clearBackups();
+        record();
+        assertThat(ask("GET", "/search?q=db", "")).contains("/volumes/db").doesNotContain("db@elm");
+        assertThat(post("backup-volume", Map.of("volume", "db@elm"))).contains("backup of db has begun");
     }
 }

@@ -10,10 +10,8 @@ import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
-import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.Operations;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
@@ -108,7 +106,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                         ? List.of()
                         : List.of(link("See what it waits for", "/services/" + subject));
             case VOLUME_HELD, VOLUME_ELSEWHERE, WRONG_DATA ->
-                subject.isEmpty() ? List.of() : List.of(volume(state, subject, cause.is(Code.VOLUME_HELD)));
+                subject.isEmpty() ? List.of() : volume(state, subject, cause);
             default -> List.of();
         };
     }
@@ -120,48 +118,47 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                 : new Fix("Add a login…", "/registries?registry=" + Query.encoded(registry), "", UserRole.OPERATOR);
     }
 
-    private static Fix volume(ClusterState state, String name, boolean held) {
+    private static List<Fix> volume(ClusterState state, String name, Cause cause) {
         var page = "/volumes/" + Query.encoded(name);
-        if (Operations.all(state).stream()
-                .anyMatch(one -> !StorageOperations.ended(one)
-                        && List.of(
-                                        StorageOperation.Type.PROMOTE,
-                                        StorageOperation.Type.RESTORE,
-                                        StorageOperation.Type.MOVE)
-                                .contains(one.getType())
-                        && Operations.volumeIds(one).anyMatch(name::equals))) {
-            return link("See the progress", page);
+        var volume = state.volumes().get(name);
+        // Wrong data is a problem of its own, which has the buttons.
+        boolean elsewhere = cause.is(Code.VOLUME_ELSEWHERE);
+        if (volume != null
+                && (isChanging(state, volume)
+                        || (elsewhere && VolumeAdvice.of(state, volume).isPresent()))) {
+            return recovery(state, volume);
         }
-        var recovery = Optional.ofNullable(state.volumes().get(name)).flatMap(volume -> recovery(state, volume));
         boolean movable = state.nodesWithVolume(name).stream()
                         .flatMap(id -> state.node(id).stream())
                         .map(NodeHealth::isConnected)
                         .toList()
                         .equals(List.of(true))
                 && state.nodes().size() > 1;
-        return recovery.or(() -> Optional.of(onVolume("Move the volume…", name, name, "move"))
-                        .filter(_ -> movable))
-                .filter(_ -> !held)
-                .orElse(link("See the volume", page));
+        return List.of(
+                elsewhere && movable ? onVolume("Move the volume…", name, name, "move") : link("See the volume", page));
     }
 
-    /** The best way to go on without the volume's node. Empty unless that node is lost, and there is one. */
-    public static Optional<Fix> recovery(ClusterState state, Volume volume) {
-        var copies = NewestCopy.of(state, volume);
-        if (VolumeAdvice.of(state, volume).isEmpty()) {
-            return Optional.empty();
-        }
-        if (VolumeAdvice.rejoined(state, volume).isPresent()) {
-            return Optional.of(onVolume("Use the data on " + volume.getHomeName() + "…", volume, "forget"));
-        }
-        if (copies.isUsableStandby()) {
-            return Optional.of(
-                    onVolume("Fail over to " + NodeName.of(state, copies.standbyNode()) + "…", volume, "promote"));
-        }
-        return copies.backup()
-                .map(_ -> onVolume("Restore…", volume, "restore"))
-                .or(() -> Optional.of(onVolume("Start without its data…", volume, "forget"))
-                        .filter(_ -> copies.standby().isEmpty()));
+    /** The ways out for a volume that its tasks cannot use, unless one has been chosen. */
+    static List<Fix> recovery(ClusterState state, Volume volume) {
+        return isChanging(state, volume)
+                ? List.of(link("See the progress", "/volumes/" + Query.encoded(volume.getName())))
+                : VolumeWay.all(state, volume).stream()
+                        .map(VolumeWay::fix)
+                        .distinct()
+                        .toList();
+    }
+
+    private static boolean isChanging(ClusterState state, Volume volume) {
+        var types = List.of(
+                StorageOperation.Type.PROMOTE,
+                StorageOperation.Type.RESTORE,
+                StorageOperation.Type.MOVE,
+                StorageOperation.Type.ADOPT);
+        return VolumeAdvice.interrupted(state, volume).isEmpty()
+                && state.operations().values().stream()
+                        .anyMatch(one -> !StorageOperations.ended(one)
+                                && types.contains(one.getType())
+                                && Operations.volumeIds(one).anyMatch(volume.getId()::equals));
     }
 
     public static Fix onVolume(String label, Volume volume, String dialog) {

@@ -19,6 +19,7 @@ import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.revision.Rejections;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.storage.Operations;
@@ -50,7 +51,10 @@ record Fixes(PageModel model, HealthProblem problem) {
             case ROUTE -> route();
             case DEPLOY -> deploy(id);
             case UPDATE -> rolledBack(model.state().service(id).orElseThrow());
-            case VOLUME -> List.of(Fix.link("See the volume", Problem.link(problem)));
+            case VOLUME ->
+                Fix.recovery(
+                        model.state(),
+                        Objects.requireNonNull(model.state().volumes().get(id)));
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
             case STANDBY ->
                 standby(Objects.requireNonNull(model.state().volumes().get(id)));
@@ -221,7 +225,8 @@ record Fixes(PageModel model, HealthProblem problem) {
     }
 
     private boolean isReadable(Volume volume) {
-        return Operations.obstacle(model.state(), volume.getHome()).isEmpty();
+        return Operations.obstacle(model.state(), volume.getHome()).isEmpty()
+                && VolumeState.of(model.state(), volume).isReadable();
     }
 
     private List<Fix> unreadable(Volume volume) {

@@ -11,23 +11,26 @@ import java.util.regex.Pattern;
  */
 public record PageText(String text, List<Link> links) {
     private static final String NAME = "([\\w@][\\w@-]*(?:\\.[\\w@-]+)*)";
+    private static final String FLAGS = "(?:--force |--(?:at|node) \\S+ )*";
     private static final String QUOTE = "['`]";
     private static final List<Rule> RULES = List.of(
             new Rule(
-                    "(To get [^;]*?): muster volume (restore|promote) (?:--at \\S+|--force) " + NAME,
+                    "(To get [^;]*?): muster volume (restore|promote) " + FLAGS + NAME,
                     "$1, $2 it",
                     "See the copies",
                     "/volumes/$3"),
             new Rule(
-                    "(?:; to [a-z ]+)?: muster volume (?:promote|restore) " + NAME + "(?: if the host is lost)?",
+                    ": muster volume (?:adopt|forget|promote|restore) " + FLAGS + "(\\w[\\w-]*(?:\\.[\\w-]+)*)(?:[@ ]"
+                            + NAME + ")?",
                     "",
-                    "See the copies",
+                    "See the volume",
                     "/volumes/$1"),
+            new Rule("; see: muster volume status", "", "See the volumes", "/volumes"),
             new Rule(
-                    "(?:(?:; t|\\. T)o [a-z ]+)?: muster volume forget " + NAME + "(?: if the host is lost)?",
-                    "",
-                    "Start without its data",
-                    "/volumes/$1#forget"),
+                    "(its data|its copy): muster node rm " + NAME,
+                    "$1 by removing the node",
+                    "See the node",
+                    "/nodes/$2"),
             new Rule(
                     "(?:; to [a-z ]+)?: muster volume move " + NAME + "(?: " + NAME + ")?",
                     "",

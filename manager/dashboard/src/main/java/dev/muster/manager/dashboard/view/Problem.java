@@ -14,6 +14,8 @@ import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.UserRole;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * A {@link HealthProblem} as pages show it, with its link and its buttons. Pure.
@@ -84,7 +86,7 @@ public record Problem(
                 mark,
                 problem.getName(),
                 link(problem),
-                problem.getText(),
+                PageText.of(problem.getText()),
                 (PageText.of(why) + " " + advice(model, problem)).strip(),
                 new Fixes(model, problem).list(),
                 problem.getTopic() == Topic.SERVICE ? exitedTask(model, problem.getId()) : "",
@@ -93,7 +95,7 @@ public record Problem(
                 0);
     }
 
-    /** What must happen on a host. Buttons take the place of all other advice. */
+    /** What must happen on a host, and when to choose which data. Buttons take the place of all other advice. */
     private static String advice(PageModel model, HealthProblem problem) {
         return switch (problem.getTopic()) {
             case NODE ->
@@ -103,6 +105,13 @@ public record Problem(
                                 .isPresent()
                         ? problem.getFix()
                         : NodeHealth.CHECK_HOST;
+            case VOLUME ->
+                VolumeWay.all(
+                                model.state(),
+                                Objects.requireNonNull(model.state().volumes().get(problem.getId())))
+                        .stream()
+                        .map(VolumeWay::text)
+                        .collect(Collectors.joining(" "));
             case SAVED_STATE, SHARED_IMAGE, ADDRESS, CLONE, NETWORK, MIGRATION -> problem.getFix();
             default -> "";
         };

@@ -63,9 +63,10 @@ record Headline(PageModel model) {
                 .toList();
         if (services.isEmpty()) {
             var reason = Cause.of(new Explained(cause.getReason(), ""));
-            // The text of a service already says that its port is closed.
-            boolean known =
-                    !reason.brief().isEmpty() && !(cause.getTopic() == Topic.SERVICE && reason.is(Code.PORT_CLOSED));
+            // The text of a service already says that its port is closed, and that of a volume is its cause.
+            boolean known = !reason.brief().isEmpty()
+                    && cause.getTopic() != Topic.VOLUME
+                    && !(cause.getTopic() == Topic.SERVICE && reason.is(Code.PORT_CLOSED));
             return cause.getName() + " " + (isDown(cause) ? "is down" : cause.getText())
                     + (known ? ": " + reason.brief() : "");
         }

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.node;
 
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
@@ -23,6 +24,7 @@ import dev.muster.manager.dashboard.view.task.TaskMark;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.LeavingNode;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.math.BigDecimal;
@@ -47,6 +49,7 @@ public record NodeView(
         String id,
         Actions actions,
         Drain drain,
+        LeavingWarnings leaving,
         List<Problem> problems,
         List<Task> tasks,
         int more,
@@ -146,6 +149,7 @@ public record NodeView(
                 node.getId(),
                 actions,
                 Drain.of(state, node),
+                LeavingNode.warnings(state, node),
                 model.problems(problem -> node.getId()
                         .equals(
                                 problem.getTopic() == Topic.DISK || problem.getTopic() == Topic.CLONE

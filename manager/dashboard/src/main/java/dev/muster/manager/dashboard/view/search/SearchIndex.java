@@ -8,6 +8,7 @@ import dev.muster.api.Node;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.User;
+import dev.muster.api.Volume;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.dashboard.view.NavItem;
 import dev.muster.manager.dashboard.view.Nodes;
@@ -17,6 +18,7 @@ import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.task.TaskView;
 import dev.muster.manager.dashboard.view.volume.ClusterVolumeRow;
+import dev.muster.manager.dashboard.view.volume.VolumesView;
 import dev.muster.manager.monitoring.health.RouteHealth;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
@@ -110,10 +112,9 @@ record SearchIndex(PageModel model, UserRole role) {
 
     private Stream<String> volumes() {
         return Stream.of(
-                        state().volumes().keySet().stream(),
+                        state().volumes().values().stream().map(Volume::getName),
                         ClusterVolumeRow.all(state()).stream().map(ClusterVolumeRow::name),
-                        state().nodes().values().stream()
-                                .flatMap(node -> node.getDescription().getVolumesList().stream()))
+                        VolumesView.namesWithContent(state()))
                 .flatMap(names -> names);
     }
 

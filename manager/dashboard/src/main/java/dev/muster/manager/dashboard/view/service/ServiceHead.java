@@ -14,9 +14,13 @@ import dev.muster.manager.monitoring.health.DeployHealth;
 import dev.muster.manager.monitoring.health.RouteHealth;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -106,7 +110,7 @@ public record ServiceHead(
                 .toList();
     }
 
-    /** What is wrong beside its tasks: a rollback of its update or of its deploy, its shared image, or a route. */
+    /** What is wrong beside its tasks: a volume, a rollback of its update or of its deploy, its shared image, or a route. */
     private static List<Problem> problems(PageModel model, Service service) {
         var stack = StackDeploys.stackOf(service);
         var image = StackDeploys.image(service.getSpec());
@@ -116,6 +120,8 @@ public record ServiceHead(
                         && (part.getId().equals(service.getId())
                                 || part.getImage().equals(image)));
         return Stream.of(
+                        model.problems(problem -> problem.getTopic() == Topic.VOLUME
+                                && isUsedBy(model.state(), problem.getId(), service)),
                         model.problems(image, Topic.SHARED_IMAGE),
                         model.problems(service.getId(), Topic.UPDATE),
                         model.problems(problem -> problem.getTopic() == Topic.ROUTE
@@ -125,5 +131,13 @@ public record ServiceHead(
                         affected ? model.problems(stack, Topic.DEPLOY) : List.<Problem>of())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static boolean isUsedBy(ClusterState state, String volumeId, Service service) {
+        var volume = Objects.requireNonNull(state.volumes().get(volumeId));
+        return SlotVolumes.services(state, volume)
+                        .contains(service.getSpec().getAnnotations().getName())
+                || VolumeRecords.users(state, List.of(volume.getName()), volume.getHome()).stream()
+                        .anyMatch(task -> task.getServiceId().equals(service.getId()));
     }
 }

@@ -7,11 +7,14 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageText;
+import dev.muster.manager.dashboard.view.volume.VolumeCopies;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.BackupStatus;
@@ -138,10 +141,13 @@ public record DataAtRisk(
                                         .filter(note ->
                                                 !note.contains(StorageOperations.time(volume.getBackupDueAt()))))
                         .filter(note -> !IN_LOSSES.matcher(note).lookingAt())
-                        .map(Words::sentence)
+                        .map(note -> Words.sentence(PageText.of(note)))
                         .filter(note -> !damaged.copy().contains(note))
                         .toList(),
-                target && !lost && (records.isEmpty() || records.contains(volume))
+                target
+                                && !VolumeState.of(state, volume).isUnusable()
+                                && (records.isEmpty()
+                                        || (records.contains(volume) && VolumeCopies.isShown(state, volume)))
                         ? "backup" + volume.getId().replaceFirst("^[^@]*", "")
                         : "",
                 !target);

@@ -96,7 +96,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
     }
 
     private static boolean isOfVolume(HealthProblem problem) {
-        return problem.getTopic() == Topic.BACKUP || problem.getTopic() == Topic.STANDBY;
+        return List.of(Topic.VOLUME, Topic.BACKUP, Topic.STANDBY).contains(problem.getTopic());
     }
 
     private static String stackOf(Service service) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.volume;
 
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
@@ -9,12 +10,14 @@ import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.dashboard.view.VolumeWay;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
-import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
@@ -35,12 +38,14 @@ import java.util.function.BiConsumer;
  * @param id the volume's name in calls and commands
  * @param home the name of the node with the data; empty if it was deleted
  * @param backups newest first
+ * @param old the copies that are set aside for a day, newest first
+ * @param ways what to do; empty if tasks can use the volume
  * @param operations newest first
  * @param actions the likeliest one first
  * @param stopped the services whose tasks a move or a restore stops
  * @param companions the volumes that move with it
  * @param destinations some of the nodes to which it may move
- * @param newest which of two copies is newer, as a sentence; empty unless the home is lost and there are both
+ * @param newest which of two copies is newer, as a sentence; empty unless the data is unusable and there are both
  * @param gaps the directories that its copies lack, as sentences
  */
 public record VolumeCopies(
@@ -50,6 +55,8 @@ public record VolumeCopies(
         boolean live,
         List<Backup> backups,
         Optional<Standby> standby,
+        List<Standby> old,
+        List<VolumeWay> ways,
         List<Operation> operations,
         Offers offers,
         List<Fix> actions,
@@ -66,40 +73,45 @@ public record VolumeCopies(
     public record Standby(Age at, String node) {
         static Optional<Standby> of(PageModel model, Volume volume) {
             var state = model.state();
-            return (NodeEligibility.unreachable(state.node(volume.getHome()))
+            return (VolumeState.of(state, volume).isUnusable()
                             ? NewestCopy.of(state, volume).standby()
-                            : Optional.of(volume.getStandby()).filter(_ -> volume.hasStandby()))
-                    .map(copy -> new Standby(model.age(copy.getAt()), NodeName.of(state, copy.getNodeId())));
+                            : CopyList.existing(state, volume.getName(), volume.getStandby()))
+                    .map(copy -> of(model, copy));
+        }
+
+        static Standby of(PageModel model, StandbyCopy copy) {
+            return new Standby(model.age(copy.getAt()), NodeName.of(model.state(), copy.getNodeId()));
         }
     }
 
     public record Operation(String id, String title, Mark mark, String status, Age since, boolean cancellable) {}
 
     /** The actions that can succeed as things are. */
-    public record Offers(boolean backup, boolean restore, boolean move, boolean promote, Forget forget) {
-        static Offers of(ClusterState state, Volume volume, boolean movable) {
-            boolean readable = Operations.obstacle(state, volume.getHome()).isEmpty();
-            boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
+    public record Offers(boolean backup, boolean restore, boolean move, boolean promote, boolean needsForce) {
+        static Offers of(ClusterState state, Volume volume, List<VolumeWay> ways, boolean movable) {
+            var found = VolumeState.of(state, volume);
+            boolean readable = found.isReadable()
+                    && Operations.obstacle(state, volume.getHome()).isEmpty();
             boolean target = StorageHealth.hasTarget(state);
             var copies = NewestCopy.of(state, volume);
-            // Tasks wait for a node that is only down, also without a record.
-            boolean empty = VolumeRecords.hasHome(volume)
-                    && state.node(volume.getHome()).isEmpty()
-                    && copies.standby().isEmpty();
             return new Offers(
                     target && readable,
                     target && volume.getBackupsCount() > 0,
-                    readable && movable,
-                    lost && copies.standby().isPresent(),
-                    VolumeAdvice.rejoined(state, volume).isPresent()
-                            ? Forget.REJOINED
-                            : empty ? Forget.START_EMPTY : Forget.NO);
+                    (readable && movable) || ways.stream().anyMatch(way -> way.is(VolumeAdvice.Action.MOVE)),
+                    found.isUnusable()
+                            && copies.standby()
+                                    .filter(copy -> CopyList.isReachable(state, copy))
+                                    .isPresent(),
+                    ways.stream().noneMatch(way -> way.is(VolumeAdvice.Action.PROMOTE)));
         }
 
-        private List<Fix> actions(ClusterState state, Volume volume) {
-            var all = new ArrayList<>(Fix.recovery(state, volume).stream().toList());
+        private List<Fix> actions(ClusterState state, Volume volume, List<VolumeWay> ways) {
+            var all = new ArrayList<>(ways.stream().map(VolumeWay::fix).toList());
             BiConsumer<Boolean, Fix> add = (offered, fix) -> {
-                if (offered && all.stream().noneMatch(known -> known.dialog().equals(fix.dialog()))) {
+                if (offered
+                        && all.stream()
+                                .noneMatch(known -> known.address().equals(fix.address())
+                                        && known.dialog().equals(fix.dialog()))) {
                     all.add(fix);
                 }
             };
@@ -109,25 +121,21 @@ public record VolumeCopies(
             add.accept(restore, Fix.onVolume("Restore…", volume, "restore"));
             add.accept(restore, Fix.onVolume("Restore as a new volume…", volume, "restore-as"));
             add.accept(move, Fix.onVolume("Move…", volume, "move"));
-            add.accept(forget != Forget.NO, Fix.onVolume("Start without its data…", volume, "forget"));
             return List.copyOf(all);
         }
     }
 
-    /** What follows if the cluster forgets the volume's lost node. */
-    public enum Forget {
-        /** It is not offered. */
-        NO,
-        /** The host has joined again as a new node, and its data is used. */
-        REJOINED,
-        /** The tasks start with an empty volume. */
-        START_EMPTY
+    /** Whether the volume's page has a section for it. A global service has a record on each node, with nothing to show. */
+    public static boolean isShown(ClusterState state, Volume volume) {
+        return !volume.getImplicit()
+                || VolumeRecords.isSingle(volume)
+                || VolumeState.of(state, volume).isUnusable();
     }
 
     static VolumeCopies of(PageModel model, Volume volume, Map<String, List<VolumeGroup.Use>> uses) {
         ClusterState state = model.state();
         var group = VolumeGroup.of(state, uses, volume.getName(), volume.getHome());
-        boolean lost = NodeEligibility.unreachable(state.node(volume.getHome()));
+        var ways = VolumeWay.all(state, volume);
         List<String> destinations = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK && !node.getId().equals(volume.getHome()))
                 .limit(MAX_DESTINATIONS)
@@ -137,6 +145,7 @@ public record VolumeCopies(
         var offers = Offers.of(
                 state,
                 volume,
+                ways,
                 VolumeRecords.isSingle(volume)
                         && !destinations.isEmpty()
                         && CopyGap.of(group, volume.getName()).stream()
@@ -150,6 +159,11 @@ public record VolumeCopies(
                         .map(one -> new Backup(model.age(one.getAt()), one.getNode(), SizeText.onDisk(one.getBytes())))
                         .toList(),
                 Standby.of(model, volume),
+                CopyList.existing(state, volume).stream()
+                        .filter(copy -> !copy.getAside().isEmpty())
+                        .map(copy -> Standby.of(model, copy))
+                        .toList(),
+                ways,
                 Operations.all(state).reversed().stream()
                         .filter(one -> one.getType() != StorageOperation.Type.PRUNE
                                 && Operations.volumeIds(one).anyMatch(volume.getId()::equals))
@@ -157,7 +171,7 @@ public record VolumeCopies(
                         .map(one -> operation(model, one))
                         .toList(),
                 offers,
-                offers.actions(state, volume),
+                offers.actions(state, volume, ways),
                 UsedBy.of(group.uses().stream()
                         .map(use -> UsedBy.name(use.service()))
                         .toList()),
@@ -165,7 +179,7 @@ public record VolumeCopies(
                         .filter(name -> !name.equals(volume.getName()))
                         .toList()),
                 destinations,
-                lost ? PageText.of(newest(NewestCopy.of(state, volume))) : "",
+                ways.isEmpty() ? "" : PageText.of(newest(NewestCopy.of(state, volume))),
                 CopyGap.of(group, volume.getName()).stream()
                         .map(gap -> Words.sentence(gap.warning()))
                         .toList());
@@ -199,9 +213,10 @@ public record VolumeCopies(
                 : "The tasks of " + stopped.text() + " that use it stop, and start again when the data is in place.";
     }
 
-    public boolean hasNewerBackup() {
-        return standby.filter(copy -> !backups.isEmpty()
-                        && backups.getFirst().at().at().isAfter(copy.at().at()))
-                .isPresent();
+    /** The first way as a sentence, for the dialog of any other. */
+    public String saferThan(String dialog) {
+        return ways.isEmpty() || ways.getFirst().fix().dialog().equals(dialog)
+                ? ""
+                : ways.getFirst().text();
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.volume;
 
+import dev.muster.api.HealthProblem;
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.MissingLabel;
@@ -10,6 +11,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
@@ -68,8 +70,15 @@ public record VolumeView(
                 .flatMap(volume -> VolumeAdvice.rejoined(state, volume).stream())
                 .toList();
         var uses = VolumeGroup.uses(state);
+        // Wrong data has the summary, and a section of its own.
+        var problems = use.records().stream()
+                .flatMap(volume ->
+                        model
+                                .problems(volume.getId(), HealthProblem.Topic.BACKUP, HealthProblem.Topic.STANDBY)
+                                .stream())
+                .toList();
         return Optional.of(new VolumeView(
-                summary(row, locations, advice(state, use)).with(row.problems()),
+                summary(row, locations, cause(state, use)).with(problems),
                 name,
                 row.users(),
                 all.stream()
@@ -77,12 +86,15 @@ public record VolumeView(
                         .map(node -> location(row, node, !locations.contains(node) && !rejoined.contains(node.id())))
                         .toList(),
                 Math.max(0, all.size() - MAX_LOCATIONS),
-                row.problems(),
+                problems,
                 use.records().stream()
                         .limit(MAX_RECORDS)
                         .flatMap(volume -> MissingLabel.ofStandby(state, volume).stream())
                         .findFirst(),
                 records(row, use)
+                        .filter(volume -> use.records().size() == 1 || VolumeCopies.isShown(state, volume))
+                        .sorted(Comparator.comparing(
+                                (Volume volume) -> VolumeState.of(state, volume).isReadable()))
                         .limit(MAX_RECORDS)
                         .map(volume -> VolumeCopies.of(model, volume, uses))
                         .toList()));
@@ -123,15 +135,15 @@ public record VolumeView(
                 node, unused, Map.of("node", node.id(), "host", node.name(), "volume", row.name(), "needed", needed));
     }
 
-    private static Optional<String> advice(ClusterState state, VolumesView.Use use) {
+    private static Optional<String> cause(ClusterState state, VolumesView.Use use) {
         return use.records().stream()
-                .flatMap(volume -> VolumeAdvice.of(state, volume).map(VolumeAdvice::line).stream())
+                .flatMap(volume -> VolumeAdvice.of(state, volume).map(VolumeAdvice::cause).stream())
                 .findFirst();
     }
 
-    private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations, Optional<String> advice) {
-        if (advice.isPresent()) {
-            return new Summary(Mark.BAD, row.name() + " is not available.", Words.sentence(advice.get()), row.name());
+    private static Summary summary(VolumesView.Row row, List<VolumesView.Location> locations, Optional<String> cause) {
+        if (cause.isPresent()) {
+            return new Summary(Mark.BAD, row.name() + " " + cause.get() + ".", "", row.name());
         }
         if (row.driver().startsWith("local")
                 && !locations.isEmpty()

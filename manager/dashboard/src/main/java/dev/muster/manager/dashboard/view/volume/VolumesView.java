@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view.volume;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
@@ -65,11 +66,7 @@ public record VolumesView(
     public static VolumesView of(PageModel model, Query query) {
         ClusterState state = model.state();
         var names = uses(state);
-        state.nodes()
-                .values()
-                .forEach(node -> node.getDescription()
-                        .getVolumesList()
-                        .forEach(name -> names.computeIfAbsent(name, _ -> new Use())));
+        namesWithContent(state).forEach(name -> names.computeIfAbsent(name, _ -> new Use()));
         List<Row> rows = names.entrySet().stream()
                 .map(volume -> row(model, volume.getKey(), volume.getValue()))
                 .toList();
@@ -85,11 +82,22 @@ public record VolumesView(
                 ClusterVolumeRow.summary(ofCluster, summary(rows), rows.isEmpty())
                         .with(rows.stream()
                                 .flatMap(row -> row.problems().stream())
+                                .sorted(Comparator.comparing((Problem problem) -> problem.mark() != Mark.BAD))
                                 .toList()),
                 page,
                 ofCluster,
                 CopiesView.of(model, shown::contains),
                 StorageHealth.hasTarget(state));
+    }
+
+    /** With repetitions. The description of a node has only the first of its names. */
+    public static Stream<String> namesWithContent(ClusterState state) {
+        return state.nodes().values().stream()
+                .flatMap(node -> Stream.concat(
+                        node.getDescription().getVolumesList().stream(),
+                        state.volumeIndex().reportedBy(node.getId()).values().stream()
+                                .filter(found -> found.getContent() == ReportedVolume.Content.FILLED)
+                                .map(ReportedVolume::getName)));
     }
 
     private static String hosts(Row row) {
@@ -162,7 +170,8 @@ public record VolumesView(
                 Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()),
                 use.records().stream()
-                        .flatMap(volume -> model.problems(volume.getId(), Topic.BACKUP, Topic.STANDBY).stream())
+                        .flatMap(volume ->
+                                model.problems(volume.getId(), Topic.VOLUME, Topic.BACKUP, Topic.STANDBY).stream())
                         .toList());
     }
 
