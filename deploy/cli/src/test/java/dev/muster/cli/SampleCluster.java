@@ -294,6 +294,7 @@ final class SampleCluster {
                         StorageCalls.moveVolume(),
                         StorageCalls.moveNodeVolumes(),
                         StorageCalls.promoteVolume(),
+                        StorageCalls.adoptVolume(),
                         StorageCalls.restoreVolume())
                 .forEach(call -> daemon.on(call, begun));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
