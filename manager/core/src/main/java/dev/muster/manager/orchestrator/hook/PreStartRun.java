@@ -111,7 +111,7 @@ final class PreStartRun {
             stop(task, Explained.of(Code.ON_REQUEST, "the service was stopped"));
         } else if (started && !task.hasHookStartedAt()) {
             changes.update(task.toBuilder().setHookStartedAt(Timestamps.of(now)).build());
-        } else {
+        } else if (task.getStatus().getReason().getCode() != Code.WRONG_DATA) {
             limit(task, started);
         }
     }
@@ -128,7 +128,11 @@ final class PreStartRun {
                 state.revision(task).getTask().getContainer().getHooks().getPreStart(task.getHookStep()));
         var limit = started || timeout.compareTo(Hooks.DEFAULT_TIMEOUT) > 0 ? timeout : Hooks.DEFAULT_TIMEOUT;
         var deadline = Timestamps.instant(
-                        started ? task.getHookStartedAt() : task.getMeta().getCreatedAt())
+                        started
+                                ? task.getHookStartedAt()
+                                : TaskStates.reached(task, TaskState.TASK_READY)
+                                        ? task.getStatus().getAppliedAt()
+                                        : task.getMeta().getCreatedAt())
                 .plus(limit);
         if (now.isBefore(deadline)) {
             wakeups = wakeups.orWakeAt(deadline);
