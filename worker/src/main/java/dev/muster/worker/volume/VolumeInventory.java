@@ -47,6 +47,9 @@ public final class VolumeInventory {
     /** All volumes are looked at every few seconds, so each one's options are parsed only once. */
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
+    /** The volumes that have failed a check since the last report. */
+    private final Set<String> missed = ConcurrentHashMap.newKeySet();
+
     private volatile List<String> names = List.of();
 
     /** @param id empty if the volume is left out */
@@ -62,9 +65,18 @@ public final class VolumeInventory {
         known.remove(name);
         var found = look(name);
         var check = DataCheck.of(expected, found);
-        return check == DataCheck.OK
-                ? Optional.empty()
-                : Optional.of("volume " + name + " " + check.text(hostname, expected, found));
+        if (check == DataCheck.OK) {
+            return Optional.empty();
+        }
+        missed.add(name);
+        return Optional.of("volume " + name + " " + check.text(hostname, expected, found));
+    }
+
+    /** The managers must hear of these, even if the list is cut. */
+    Set<String> takeMissed() {
+        var taken = Set.copyOf(missed);
+        missed.removeAll(taken);
+        return taken;
     }
 
     public ReportedVolume look(String name) {

@@ -126,6 +126,9 @@ public final class VolumeReporter {
         private void addChanges(Map<String, ReportedVolume> found, VolumeReport.Builder report) {
             var names = new LinkedHashSet<>(sent.keySet());
             report.getDeletedList().forEach(tombstone -> names.add(tombstone.getName()));
+            if (report.getStatus().getCut()) {
+                names.addAll(inventory.takeMissed());
+            }
             var important = found.values().stream()
                     .filter(one -> used.test(one.getName())
                             || one.getVersion().getGeneration() > 0

@@ -142,10 +142,13 @@ class VolumeReporterTest {
 
         assertThat(report.getStatus().getCut()).isTrue();
         assertThat(report.getVolumesList()).map(ReportedVolume::getName).containsExactly("pgdata", "aa");
+        assertThat(volumes.inventory().problem("gone", DataVersion.getDefaultInstance(), "node-1"))
+                .contains("volume gone is missing on node-1");
+        assertThat(next().getVolumesList()).map(ReportedVolume::getName).containsExactly("gone");
     }
 
     @Test
-    void whatCannotBeReadIsNotAbsent() throws IOException {
+    void anUnreadableVolumeIsNotAbsent() throws IOException {
         fill("db");
         Files.writeString(root.resolve("db/generation"), "?");
         assertThat(next().getVolumes(0).getContent()).isEqualTo(Content.UNREADABLE);
