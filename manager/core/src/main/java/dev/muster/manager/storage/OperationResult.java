@@ -175,6 +175,9 @@ record OperationResult(
                 && operation.getReport().containsVersions(volume.getName())) {
             volume.setVersion(version(volume));
         }
+        if (operation.getType() == StorageOperation.Type.MOVE) {
+            volume.setDivergedOn(before.getDivergedOn());
+        }
         if (DataGenerations.isFromLaterState(before, before.getVersion())) {
             DataGenerations.confirm(volume, before.getVersion());
         }

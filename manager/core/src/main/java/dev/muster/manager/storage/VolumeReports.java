@@ -142,6 +142,16 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
                 DataGenerations.confirm(next.clearImplicit(), copy.getVersion());
             }
         }
+        var overtaken = CopyList.newestStandby(found, volume.getVersion().getId())
+                .filter(copy -> DataGenerations.isOvertaken(volume, copy.getVersion()));
+        if (!volume.getHome().equals(nodeId)
+                && (overtaken.isPresent() || DataGenerations.isOvertaken(volume, found.getVersion()))) {
+            next.setDivergedOn(nodeId).clearImplicit();
+            overtaken
+                    .filter(_ -> !volume.hasStandby()
+                            || volume.getStandby().getNodeId().equals(nodeId))
+                    .ifPresent(copy -> next.setStandby(copy.toBuilder().setReplaced(true)));
+        }
         if (!next.build().equals(volume)) {
             changes.update(next.build());
         }

@@ -33,7 +33,8 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
                 Health.NONE.next(cluster.state(), UsageView.NOTHING, cluster.simulation.now()).problems().stream()
                         .filter(one -> one.getName().equals(service)
                                 || (one.getTopic() == Topic.VOLUME
-                                        && one.getName().startsWith("shop_")))
+                                        && one.getName().startsWith("shop_")
+                                        && !one.getText().startsWith("lacks writes")))
                         .toList();
         assertThat(problems).as(TOLD).isNotEmpty();
         for (var problem : problems) {
@@ -53,6 +54,11 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
     }
 
     private boolean takeFirst(String text, boolean commands) {
+        if (text.contains("join a host with its disk")
+                && disks.hosts.stream().filter(host -> host.rejoined).anyMatch(SimulatedHost::repair)) {
+            journal.add("    followed: join a host with its disk");
+            return true;
+        }
         for (var way = WAY.matcher(text); way.find(); ) {
             if (way.group("repair") != null ? repair(way.group("host")) : commands && command(way)) {
                 journal.add("    followed: " + way.group());

@@ -112,6 +112,7 @@ final class HostFaults {
     void rejoin(SimulatedHost host) {
         host.node = join(leave(host));
         host.heard = false;
+        host.rejoined = true;
         host.boot(host.disk);
     }
 
@@ -157,6 +158,7 @@ final class HostFaults {
         for (var host : returning) {
             if (saved.node(host.node).isEmpty()) {
                 host.node = join("");
+                host.rejoined = true;
                 host.containers.clear();
             }
             host.connect();

@@ -242,6 +242,11 @@ final class SimulatedDisks {
     }
 
     private void check() {
+        if (restored.nodes().isEmpty()) {
+            assertThat(record().getDivergedOn())
+                    .as("only restored managers find diverged data")
+                    .isEmpty();
+        }
         record().getBackupsList().forEach(backup -> unlisted.remove(Timestamps.instant(backup.getAt())));
         var state = cluster.state();
         for (var operation : state.operations().values()) {

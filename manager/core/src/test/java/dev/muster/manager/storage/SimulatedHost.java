@@ -43,6 +43,9 @@ final class SimulatedHost {
     private final Map<String, ReportedVolume> sent = new TreeMap<>();
     private @Nullable VolumeListStatus sentStatus;
 
+    /** Whether it has been another node before. */
+    boolean rejoined;
+
     String node;
     SimulatedDisk disk;
     SimulatedDisk snapshot;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Availability;
+import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.HealthProblem;
@@ -121,6 +122,30 @@ class VolumeIdentityTest {
         assertThat(finish(cluster.calls.promote(promotion().setForce(true).build())))
                 .isEqualTo(StorageOperation.Step.DONE);
         assertThat(running("db")).containsExactly("node2");
+    }
+
+    @Test
+    void aNewerCopyThatRestoredManagersHearOfTooLateIsKeptAndReported() {
+        var home = deploy(database());
+        var standby = disks.host("node2").orElseThrow();
+        var faults = new HostFaults(cluster, disks, random);
+        faults.snapshot();
+        pass();
+        standby.disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        finish(cluster.calls.backup(
+                BackupVolumeRequest.newBuilder().setName(VOLUME).build()));
+        var newer = Map.copyOf(standby.disk.copies);
+
+        standby.connect();
+        pass();
+
+        assertThat(standby.disk.copies).isEqualTo(newer);
+        assertThat(problems().getFirst()).startsWith("FAILING lacks writes that node2 has");
+        assertThat(finish(cluster.calls.promote(promotion().setForce(true).build())))
+                .isEqualTo(StorageOperation.Step.DONE);
+        assertThat(problems()).isEmpty();
     }
 
     @Test

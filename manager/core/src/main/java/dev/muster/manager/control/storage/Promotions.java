@@ -61,7 +61,7 @@ record Promotions(NewOperations begun) {
                 ? NewestCopy.among(
                         begun.state,
                         volume,
-                        copy -> !copy.getAside().isEmpty()
+                        copy -> (copy.getReplaced() || !copy.getAside().isEmpty())
                                 && copy.getAt().getSeconds() == request.getAt().getSeconds())
                 : NewestCopy.toBringBack(begun.state, volume);
     }

@@ -58,7 +58,7 @@ public final class StorageHealth {
     /** A home that is lost is the problem of its node, and of the services that wait. */
     static Optional<HealthProblem> data(ClusterState state, Volume volume, Instant now) {
         var found = VolumeState.of(state, volume);
-        if (!found.isUnusable() || found instanceof VolumeState.Lost) {
+        if ((!found.isUnusable() && volume.getDivergedOn().isEmpty()) || found instanceof VolumeState.Lost) {
             return Optional.empty();
         }
         var services = SlotVolumes.services(state, volume);
@@ -83,7 +83,7 @@ public final class StorageHealth {
                                     ? " may be running on the wrong data."
                                     : " cannot start."));
         }
-        if (volume.hasPolicy()) {
+        if (volume.hasPolicy() && found.isUnusable()) {
             why.add("Its copies stay as they are.");
         }
         return Optional.of(Problems.of(

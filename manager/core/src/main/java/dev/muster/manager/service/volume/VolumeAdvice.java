@@ -78,7 +78,7 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                                 "muster node rm " + reference(state, id)))));
     }
 
-    /** Empty unless the volume {@link VolumeState#isUnusable}, or is {@link #interrupted}. */
+    /** Empty unless the volume {@link VolumeState#isUnusable}, is {@link #interrupted}, or has diverged. */
     public static Optional<VolumeAdvice> of(ClusterState state, Volume volume) {
         var interrupted = interrupted(state, volume);
         if (interrupted.isPresent()) {
@@ -88,7 +88,9 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             case VolumeState.Lost(var removed) -> Optional.of(new Ways(state, volume).lost(removed));
             case VolumeState.Wrong(var check, var found) -> Optional.of(new Ways(state, volume).wrong(check, found));
             case VolumeState.ReadOnly _ -> Optional.of(new Ways(state, volume).readOnly());
-            case VolumeState.Available _, VolumeState.Unconfirmed _, VolumeState.Deleted _ -> Optional.empty();
+            case VolumeState.Available _, VolumeState.Unconfirmed _ ->
+                volume.getDivergedOn().isEmpty() ? Optional.empty() : Optional.of(new Ways(state, volume).diverged());
+            case VolumeState.Deleted _ -> Optional.empty();
         };
     }
 
@@ -148,10 +150,10 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             if (elsewhere()) {
                 return advice(cause);
             }
-            if (!removed) {
-                repair(volume.getHome(), "start " + home + " to go on without loss");
-            }
-            var condition = removed ? "" : "if the host is lost, ";
+            repair(
+                    volume.getHome(),
+                    (removed ? "join a host with its disk" : "start " + home) + " to go on without loss");
+            var condition = "if the " + (removed ? "disk" : "host") + " is lost, ";
             copyAway();
             earlierState(condition);
             if (!copy(condition, false)) {
@@ -223,8 +225,25 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             return advice(cause);
         }
 
+        /** Each side has writes that the other lacks, so no command is safe. */
+        VolumeAdvice diverged() {
+            var other = volume.getDivergedOn();
+            repair(
+                    other,
+                    "first save what you need from the directory of volumes on " + host(other) + ", with its .storage");
+            adopt(volume.getHome(), "then go on with what " + home + " has");
+            if (volume.getStandby().getReplaced()) {
+                add(
+                        Action.FORCE_PROMOTE,
+                        other,
+                        "or use " + CopyList.text(state, volume.getStandby()),
+                        "promote --force " + volume.getName());
+            }
+            return advice("lacks writes that " + host(other) + " has, from before the managers were restored");
+        }
+
         VolumeAdvice readOnly() {
-            if (VolumeRecords.isSingle(volume)) {
+            if (VolumeRecords.isSingle(volume) && state.nodes().size() > 1) {
                 add(Action.MOVE, volume.getHome(), "move it to another node without loss", "move " + volume.getName());
             }
             repair(volume.getHome(), (ways.isEmpty() ? "" : "or ") + "repair the disk of " + home);

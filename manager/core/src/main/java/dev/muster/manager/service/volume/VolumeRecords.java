@@ -59,7 +59,9 @@ public final class VolumeRecords {
                 .setHomeName(NodeName.of(state, nodeId))
                 .setHomedAt(Timestamps.of(now))
                 .setGeneration(volume.getGeneration() + 1)
-                .clearVersion();
+                .clearVersion()
+                .clearOrders()
+                .clearDivergedOn();
         return identified(state, volume, now);
     }
 
@@ -75,7 +77,12 @@ public final class VolumeRecords {
     /** The record after a user has deleted its data, or has given it up. */
     public static Volume.Builder deleted(Volume.Builder volume) {
         CopyList.markReplaced(volume);
-        return volume.clearHome().clearVersion().clearOwners().clearStandbyFailure();
+        return volume.clearHome()
+                .clearVersion()
+                .clearOwners()
+                .clearOrders()
+                .clearDivergedOn()
+                .clearStandbyFailure();
     }
 
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {

@@ -275,6 +275,7 @@ final class DuePass {
                 && reached(Timestamps.instant(volume.getStandby().getUnwantedSince())
                         .plus(STANDBY_AWAITED));
         if ((deleted || unwanted)
+                && volume.getDivergedOn().isEmpty()
                 && active.stream()
                         .filter(StorageOperations::switches)
                         .flatMap(Operations::volumeIds)
