@@ -1,6 +1,7 @@
 package dev.muster.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.cluster.Background;
 import dev.muster.cluster.ConfigWriter;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * {@code node upgrade} takes a cluster with autolock from the last release's package to this build's, as the manual
- * says, under requests and writes. {@code MUSTER_RELEASE=COMMIT} starts from another release.
+ * says, under requests and writes, while volumes are copied and moved.
+ * {@code MUSTER_RELEASE=COMMIT} starts from another release.
  */
 @Tag("group.upgrade")
 @OnCluster(managers = 2, workers = 1, empty = true)
@@ -68,7 +70,7 @@ class UpgradeFromReleaseIT {
             image: postgres:15-alpine
             environment: {POSTGRES_HOST_AUTH_METHOD: trust}
             volumes: ["data:/var/lib/postgresql/data"]
-            deploy: {placement: {constraints: [node.role==worker]}}
+            deploy: {placement: {constraints: [node.labels.data==yes]}}
           writer:
             image: postgres:15-alpine
             environment: {PGHOST: db, PGUSER: postgres, PGCONNECT_TIMEOUT: 5}
@@ -81,17 +83,20 @@ class UpgradeFromReleaseIT {
                 printf '%s\\n' 'insert into orders default values returning id \\watch 0.2' | psql -qAt >>/out/rows
             deploy: {placement: {constraints: [node.hostname==node-1]}}
         volumes:
-          data:
+          data: {labels: {muster.standby: 15s}}
         """;
 
     private final TestCluster cluster;
     private final SwarmView swarm;
+    private final UpgradedVolumes volumes;
+    private boolean moves;
     private String oldVersion;
     private String newVersion;
 
     UpgradeFromReleaseIT(TestCluster cluster) {
         this.cluster = cluster;
         this.swarm = new SwarmView(cluster);
+        this.volumes = new UpgradedVolumes(cluster);
     }
 
     /** Builds the release's packages, unless they are in the cache. */
@@ -121,6 +126,7 @@ class UpgradeFromReleaseIT {
         }
         join(2, "manager");
         join(WORKER, "worker");
+        cluster.type(1, "muster node update --label-add data=yes node-3").ok();
 
         Files.writeString(cluster.file(1, "/root/shop.yml"), STACK);
         cluster.type(1, "mkdir writer && touch writer/rows && muster stack deploy -c shop.yml shop")
@@ -133,6 +139,10 @@ class UpgradeFromReleaseIT {
                 SOON,
                 () -> cluster.outside("curl", "-sf", "-m", "5", "--fail-early", urls())
                         .ok());
+        moves = cluster.type(1, "muster volume --help").ok().contains(" move ");
+        if (moves) {
+            volumes.beginCopyAndMove();
+        }
     }
 
     @Test
@@ -216,10 +226,7 @@ class UpgradeFromReleaseIT {
         assertThat(swarm.configs(1)).containsAll(configs);
         int rowsSoFar = rows().size();
         Eventually.within(SOON, () -> assertThat(rows()).hasSizeGreaterThan(rowsSoFar));
-        List<String> rows = rows();
-        assertThat(cluster.type(1, "muster exec shop_db psql -U postgres -Atc 'select id from orders'")
-                        .lines())
-                .containsAll(rows);
+        assertStored(rows());
         assertThat(heartbeat()).isEqualTo(USUAL_HEARTBEAT);
         assertThat(onEachHost("dpkg-query --show --showformat '${Version}' muster"))
                 .containsOnly(newVersion);
@@ -253,6 +260,26 @@ class UpgradeFromReleaseIT {
         assertThat(again.lines()).hasSize(3).allMatch(line -> line.endsWith("already runs " + newVersion));
         assertThat(again.err()).isEmpty();
         assertThat(onEachHost(DAEMON)).isEqualTo(daemons);
+    }
+
+    @Test
+    @Order(7)
+    void theMoveEndsAndAMissingDiskIsNoticed() throws IOException {
+        assumeTrue(moves, "the release cannot copy or move volumes");
+        volumes.finishMove();
+        volumes.awaitCopyWithGeneration();
+        cluster.type(WORKER, "rm /etc/systemd/system/musterd.service.d/slow.conf")
+                .ok();
+
+        volumes.bootWithoutDiskAndMountIt();
+
+        Eventually.within(SOON, () -> assertStored(rows()));
+    }
+
+    private void assertStored(List<String> rows) {
+        assertThat(cluster.type(1, "muster exec shop_db psql -U postgres -Atc 'select id from orders'")
+                        .lines())
+                .containsAll(rows);
     }
 
     /** Returns while the command waits for the raised heartbeat to take effect. Its process id is in the file "pid". */
