@@ -9,6 +9,7 @@ import dev.muster.api.Task;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
@@ -111,9 +112,10 @@ public final class Destinations {
                         .findFirst()
                         .map(name -> host + " has its own volume " + name
                                 + ", whose data may exist nowhere else: save what you need (muster volume backup"
-                                + " --node "
-                                + host + " " + name + "), then run `muster volume rm " + name
-                                + "` there. To use that data instead: muster volume adopt " + name + " " + host));
+                                + " --node " + VolumeAdvice.reference(state, node.getId()) + " " + name
+                                + "), then run `muster volume rm " + name
+                                + "` there. To use that data instead: muster volume adopt " + name + " "
+                                + VolumeAdvice.reference(state, node.getId())));
     }
 
     /** An outdated copy that the node sets aside does not count. The node checks again itself. */

@@ -28,6 +28,9 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
                     + "|(?<condition>if the (?:host|disk) is lost.*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
                     + "(?<force> --force)?(?: --at (?<at>\\S+))? (?<name>[\\w@]+)(?:(?:['`]? on)? (?<node>(?:node|host)\\d+))?");
 
+    private static final Pattern IN_THE_WAY =
+            Pattern.compile("--node (?<node>\\w+) (?<name>\\w+)\\), then run `muster volume rm");
+
     void follow(String service) {
         var problems =
                 Health.NONE.next(cluster.state(), UsageView.NOTHING, cluster.simulation.now()).problems().stream()
@@ -47,10 +50,24 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
                 }
             } catch (ControlFailure refusal) {
                 journal.add("    refused: " + refusal.text());
-                takeFirst(text, false);
+                var own = IN_THE_WAY.matcher(refusal.text());
+                if (own.find()) {
+                    saveAndRemove(own.group("name"), own.group("node"));
+                } else {
+                    takeFirst(text, false);
+                }
                 return;
             }
         }
+    }
+
+    /** What he saves is outside the cluster. */
+    private void saveAndRemove(String name, String node) {
+        disks.host(Lookup.node(cluster.state(), node).getId())
+                .orElseThrow()
+                .disk
+                .remove(name);
+        journal.add("    followed: muster volume rm " + name + " on " + node);
     }
 
     private boolean takeFirst(String text, boolean commands) {

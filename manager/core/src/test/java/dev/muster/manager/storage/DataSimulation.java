@@ -40,7 +40,7 @@ import java.util.function.UnaryOperator;
 final class DataSimulation {
     private static final int EVENTS = 120;
     private static final int SHOWN_EVENTS = Integer.getInteger("muster.journal", 40);
-    private static final int MAX_ADVICE = 6;
+    private static final int MAX_ADVICE = 8;
     private static final String DIGEST = "sha256:" + "a".repeat(64);
     private static final List<String> IMAGES = List.of("postgres:1", "postgres:2", "postgres@" + DIGEST);
 

@@ -73,6 +73,11 @@ public final class CopyList {
                 copies.add(reported(found, version).setAside(directory).build());
             }
         });
+        for (var old : old(volume)) {
+            if (found.containsAside(old.getAside()) && !old.getNodeId().equals(found.getNodeId())) {
+                copies.add(old.toBuilder().setNodeId(found.getNodeId()).build());
+            }
+        }
         return copies;
     }
 
@@ -139,7 +144,10 @@ public final class CopyList {
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OK)
                 .sorted(Comparator.comparingLong(
                                 (ReportedVolume found) -> -found.getVersion().getGeneration())
-                        .thenComparing(found -> NodeEligibility.unreachable(state.node(found.getNodeId()))))
+                        .thenComparing(found -> NodeEligibility.unreachable(state.node(found.getNodeId())))
+                        // A clone was there beside the home, and its disk appears only afterwards.
+                        .thenComparing(
+                                found -> Timestamps.instant(found.getMeta().getCreatedAt()), Comparator.reverseOrder()))
                 .map(ReportedVolume::getNodeId)
                 .filter(id ->
                         !id.equals(volume.getHome()) && state.node(id).isPresent() && !arrivesOrLeaves(state, name, id))

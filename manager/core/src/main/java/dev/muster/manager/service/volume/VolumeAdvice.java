@@ -164,7 +164,7 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                                     && !VolumeRecords.hasOwn(state, volume.getName(), id))
                             .filter(id -> !newest.withEarlierState().contains(id))
                             .limit(2)
-                            .forEach(id -> adopt(id, "use the other data on " + host(id)));
+                            .forEach(id -> adopt(id, condition + "use the other data on " + host(id)));
                     var standby = volume.getStandby();
                     if (CopyList.existing(state, volume.getName(), standby).isPresent()
                             && NodeEligibility.unreachable(state.node(standby.getNodeId()))) {

@@ -15,6 +15,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -139,10 +140,14 @@ final class DuePass {
                 && canCopy(StorageOperation.Type.ADOPT, volume)
                 && CopyList.elsewhere(state, volume).isPresent()
                 && active.stream()
-                        .filter(one -> one.getType() != StorageOperation.Type.RETIRE)
+                        .filter(one -> one.getType() != StorageOperation.Type.RETIRE
+                                && one.getStep() != StorageOperation.Step.STARTING)
                         .flatMap(Operations::volumeIds)
                         .noneMatch(volume.getId()::equals)
-                && reached(Timestamps.instant(volume.getMeta().getUpdatedAt()).plus(ADOPTION_RETRY))) {
+                && reached(Collections.min(List.of(
+                                DataGenerations.time(volume.getIssued()),
+                                Timestamps.instant(volume.getMeta().getUpdatedAt())))
+                        .plus(ADOPTION_RETRY))) {
             begin(Operations.adoption(List.of(volume), random, now), List.of(volume));
         }
     }
