@@ -298,7 +298,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     public NodeVolumes volumes() {
-        return new NodeVolumes(services.volumes(), containers::volumeUsers);
+        return containers.volumes();
     }
 
     /** The Docker that runs beside this node, if there is one. */

@@ -23,6 +23,7 @@ import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskNames;
+import dev.muster.worker.volume.NodeVolumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,6 +154,16 @@ public final class Containers {
                 .forEach((name, ids) ->
                         users.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(ids)));
         return users;
+    }
+
+    /** The volumes as users see them. */
+    public NodeVolumes volumes() {
+        return new NodeVolumes(
+                node.volumes(),
+                this::volumeUsers,
+                (id, name) -> controllers.get().tasks().stream()
+                        .anyMatch(task -> task.id().equals(id)
+                                && task.task().getLeftVolumesList().contains(name)));
     }
 
     /** All containers, newest first. */

@@ -1,12 +1,12 @@
 package dev.muster.worker.volume;
 
 import dev.muster.host.FileTrees;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -17,9 +17,17 @@ import java.util.function.Supplier;
 public final class NodeVolumes {
     private final LocalVolumes volumes;
     private final Supplier<Map<String, Set<String>>> tasks;
+    private final BiPredicate<String, String> hasLeft;
 
     /** @param tasks the ids of the local tasks that use each volume, by volume name */
     public NodeVolumes(LocalVolumes volumes, Supplier<Map<String, Set<String>>> tasks) {
+        this(volumes, tasks, (_, _) -> false);
+    }
+
+    /** @param hasLeft whether a task's slot has its data of a volume on another node now. A user may then remove it by name */
+    public NodeVolumes(
+            LocalVolumes volumes, Supplier<Map<String, Set<String>>> tasks, BiPredicate<String, String> hasLeft) {
+        this.hasLeft = hasLeft;
         this.volumes = volumes;
         this.tasks = tasks;
     }
@@ -57,7 +65,9 @@ public final class NodeVolumes {
      * @param force whether to ignore a missing volume
      */
     public void remove(String name, boolean force) {
-        Collection<String> inUse = users().getOrDefault(name, Set.of());
+        var inUse = users().getOrDefault(name, Set.of()).stream()
+                .filter(task -> !hasLeft.test(task, name))
+                .toList();
         if (!inUse.isEmpty() && volumes.inspect(name).isPresent()) {
             throw VolumeFailure.inUse(name, inUse);
         }

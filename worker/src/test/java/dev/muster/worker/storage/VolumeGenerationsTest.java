@@ -3,6 +3,7 @@ package dev.muster.worker.storage;
 import static dev.muster.worker.storage.StorageLab.DEADLINE;
 import static dev.muster.worker.storage.StorageLab.shell;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.DataVersion;
@@ -13,6 +14,7 @@ import dev.muster.api.ReceiveWork;
 import dev.muster.api.RetireWork;
 import dev.muster.api.SendWork;
 import dev.muster.api.StorageWork;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.task.AssignedTask;
@@ -123,17 +125,7 @@ class VolumeGenerationsTest {
     @Test
     void aTaskWaitsForItsDataAndThenStarts() {
         swapDisks();
-        var mount =
-                Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("db").setTarget("/data");
-        var plain = TaskLab.task(
-                1, TaskState.TASK_RUNNING, TaskLab.container().addMounts(mount).build());
-        home.controllers.assign(new AssignedTask(
-                plain.task().toBuilder().putExpectedVolumes("db", copied).build(),
-                plain.revision(),
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                plain.defaultLogDriver()));
+        assign(Task.newBuilder().setDesiredState(TaskState.TASK_RUNNING).putExpectedVolumes("db", copied));
         await().atMost(DEADLINE).until(() -> status().getReason().getCode() == Reason.Code.WRONG_DATA);
         assertThat(status().getState()).isEqualTo(TaskState.TASK_PREPARING);
 
@@ -141,6 +133,34 @@ class VolumeGenerationsTest {
 
         await().atMost(DEADLINE).until(() -> status().getState() == TaskState.TASK_RUNNING);
         assertThat(status().getErr()).isEmpty();
+    }
+
+    @Test
+    void anEndedTaskKeepsItsVolumeUntilItsSlotHasTheDataElsewhere() {
+        var ended = Task.newBuilder().setDesiredState(TaskState.TASK_SHUTDOWN);
+        var volumes = home.containers.volumes();
+        assign(ended);
+        assertThatThrownBy(() -> volumes.remove("db", false)).hasMessageContaining("volume is in use");
+
+        assign(ended.addLeftVolumes("db"));
+
+        assertThat(volumes.prune(_ -> true).names()).isEmpty();
+        volumes.remove("db", false);
+        assertThat(volumes.list()).isEmpty();
+    }
+
+    private void assign(Task.Builder task) {
+        var mount =
+                Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("db").setTarget("/data");
+        var plain = TaskLab.task(
+                1, task.getDesiredState(), TaskLab.container().addMounts(mount).build());
+        home.controllers.assign(new AssignedTask(
+                plain.task().toBuilder().mergeFrom(task.build()).build(),
+                plain.revision(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                plain.defaultLogDriver()));
     }
 
     private TaskStatus status() {

@@ -22,6 +22,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.util.ArrayList;
@@ -222,6 +223,9 @@ class VolumeIdentityTest {
         simulation.availability("node1", Availability.AVAILABILITY_DRAIN);
         pass();
         assertThat(running("db")).containsExactly("node3", "node2");
+        assertThat(cluster.state().tasksByNode("node1").values())
+                .flatMap(task -> SlotVolumes.left(cluster.state(), task))
+                .containsExactly(MEMBERS);
         assertThat(simulation.tasks("db"))
                 .anyMatch(task -> task.getPlacementNote().startsWith("empty volume members"));
 

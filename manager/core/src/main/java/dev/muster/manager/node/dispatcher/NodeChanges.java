@@ -65,7 +65,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                     after.service(id)
                             .filter(service ->
                                     HomeVolumes.hasLocal(service.getSpec().getTask()))
-                            .ifPresent(_ -> changes.addStarting(after.tasksByService(id)));
+                            .ifPresent(_ -> changes.addNotRunning(after.tasksByService(id)));
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -92,7 +92,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 default -> {}
             }
         }
-        homes.forEach(id -> changes.addStarting(after.tasksByNode(id).values()));
+        homes.forEach(id -> changes.addNotRunning(after.tasksByNode(id).values()));
         if (update.touched().touches(Kind.KIND_SECRET)) {
             after.clusterVolumes().values().stream()
                     .filter(volume -> volume.getSpec().getSecretsCount() > 0)
@@ -108,13 +108,13 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
             own.add(id);
         }
         if (!before.node(id).map(Node::hasVolumeList).equals(after.node(id).map(Node::hasVolumeList))) {
-            addStarting(after.tasksByNode(id).values());
+            addNotRunning(after.tasksByNode(id).values());
         }
     }
 
     /** These may expect other data in their volumes now. */
-    private void addStarting(Collection<Task> tasks) {
-        tasks.stream().filter(NodeItems::hasYetToStart).forEach(this::add);
+    private void addNotRunning(Collection<Task> tasks) {
+        tasks.stream().filter(NodeItems::dependsOnVolumes).forEach(this::add);
     }
 
     private void compare(Optional<Task> before, Optional<Task> after) {

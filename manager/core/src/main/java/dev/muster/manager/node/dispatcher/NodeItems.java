@@ -58,16 +58,23 @@ final class NodeItems {
         return items;
     }
 
-    /** A task that has yet to start names the data that its node must have. */
-    static Task withExpectedVolumes(ClusterState state, Task task) {
-        var expected = hasYetToStart(task) ? SlotVolumes.expected(state, task) : Map.<String, DataVersion>of();
+    /** A task that has yet to start names the data that its node must have. One that has ended names what it no longer needs. */
+    static Task withVolumes(ClusterState state, Task task) {
+        if (TaskStates.ended(task)) {
+            var left = SlotVolumes.left(state, task);
+            return left.isEmpty()
+                    ? task
+                    : task.toBuilder().addAllLeftVolumes(left).build();
+        }
+        var expected = dependsOnVolumes(task) ? SlotVolumes.expected(state, task) : Map.<String, DataVersion>of();
         return expected.isEmpty()
                 ? task
                 : task.toBuilder().putAllExpectedVolumes(expected).build();
     }
 
-    static boolean hasYetToStart(Task task) {
-        return !TaskStates.reached(task, TaskState.TASK_RUNNING);
+    /** A task that runs is not sent again for each copy of its volumes. */
+    static boolean dependsOnVolumes(Task task) {
+        return task.getStatus().getState() != TaskState.TASK_RUNNING;
     }
 
     /**

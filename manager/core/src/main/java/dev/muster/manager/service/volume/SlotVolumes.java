@@ -85,6 +85,16 @@ public final class SlotVolumes {
         return expected;
     }
 
+    /** The task's volumes of which its slot now has the data on another node. */
+    public static List<String> left(ClusterState state, Task task) {
+        return owned(state, task).stream()
+                .filter(name -> state.volumeIndex()
+                        .owned(name, owner(state, task))
+                        .filter(volume -> !volume.getHome().equals(task.getNodeId()))
+                        .isPresent())
+                .toList();
+    }
+
     /**
      * The record that decides the place of a task which alone uses a volume in its service.
      *
