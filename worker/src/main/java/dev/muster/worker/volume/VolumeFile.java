@@ -8,7 +8,6 @@ import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -31,6 +30,9 @@ final class VolumeFile {
     }
 
     static Optional<Volume> read(Path directory) {
+        if (Files.isRegularFile(directory)) {
+            return Optional.empty();
+        }
         var file = of(directory);
         try {
             var root = JSON.readTree(Files.readAllBytes(file));
@@ -42,7 +44,7 @@ final class VolumeFile {
                     root.path("anonymous").asBoolean(),
                     PluginVolumes.mountpoint(directory).orElse(directory.resolve("_data")),
                     root.path("driver").asText(Volume.DRIVER)));
-        } catch (NoSuchFileException | NotDirectoryException e) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             throw new VolumeFailure(

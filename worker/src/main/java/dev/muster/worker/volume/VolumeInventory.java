@@ -89,6 +89,9 @@ public final class VolumeInventory {
             }
         } catch (NoSuchFileException _) {
             volume.clearVersion();
+            if (Files.notExists(VolumeFile.of(directory)) && Files.exists(directory.resolve(SEEN))) {
+                volume.setContent(Content.UNREADABLE).setError(VolumeFile.of(directory) + " is missing");
+            }
         } catch (IOException | DirectoryIteratorException | VolumeFailure e) {
             volume.setContent(Content.UNREADABLE).setError(String.valueOf(e.getMessage()));
         }

@@ -148,6 +148,18 @@ class VolumeReporterTest {
     }
 
     @Test
+    void aStrayFileIsNoVolumeAndFilesWithoutTheirOptionsAreNotMissing() throws IOException {
+        fill("db");
+        Files.createFile(root.resolve("notes.txt"));
+        assertThat(next().getVolumesList()).hasSize(1);
+        assertThat(volumes.list()).hasSize(1);
+
+        Files.delete(root.resolve("db/opts.json"));
+
+        assertThat(next().getVolumes(0).getError()).endsWith("db/opts.json is missing");
+    }
+
+    @Test
     void anUnreadableVolumeIsNotAbsent() throws IOException {
         fill("db");
         Files.writeString(root.resolve("db/generation"), "?");
