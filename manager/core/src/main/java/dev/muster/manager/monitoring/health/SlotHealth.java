@@ -1,6 +1,7 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Hooks;
+import dev.muster.api.Reason;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -47,7 +48,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     public enum Kind {
         RUNNING,
         STARTING,
-        /** Its task has no node, for a known reason, or awaits one that is down. */
+        /** Its task has no node, for a known reason, or awaits its data or a node that is down. */
         WAITING,
         /** Its last task failed or ended although it should last, and no task runs. */
         FAILING,
@@ -126,7 +127,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
                         task -> task.getRevision() == current.getRevision() && ExitTexts.isFailure(state, task))
                 .isPresent();
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
-        if (current.getAwaitsNode()) {
+        if (current.getAwaitsNode() || status.getReason().getCode() == Reason.Code.WRONG_DATA) {
             return Kind.WAITING;
         }
         if (status.getState() == TaskState.TASK_RUNNING) {
