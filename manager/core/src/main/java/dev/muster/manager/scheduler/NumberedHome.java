@@ -9,6 +9,7 @@ import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.fit.NodeFilter;
+import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
@@ -20,6 +21,7 @@ import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The place of a numbered replica that has run on volumes whose names all replicas share. It returns to its data, or waits.
@@ -51,6 +53,32 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
                 .filter(SlotVolumes::hasStarted)
                 .max(Comparator.comparing(TaskTimes::created))
                 .map(last -> new NumberedHome(state, task, volumes, records, last.getNodeId()));
+    }
+
+    /** A new slot may share the volume of a replica that runs, but does not take over the data of one that is away. */
+    static Optional<NodeFilter> forNewSlots(ClusterState state, TaskGroup group) {
+        var first = group.tasks().getFirst();
+        var names = SlotVolumes.owned(state, first);
+        if (names.isEmpty()
+                || SlotVolumes.number(SlotVolumes.owner(state, first)).isEmpty()) {
+            return Optional.empty();
+        }
+        var prefix = group.revision().getServiceName() + ".";
+        return Optional.of(new NodeFilter(
+                Reason.Code.VOLUME_ELSEWHERE,
+                (candidate, _) -> candidate.activeOf(group.serviceId()) > 0
+                        || names.stream()
+                                .flatMap(name -> VolumeRecords.on(
+                                        state, name, candidate.node().getId())
+                                        .stream())
+                                .flatMap(volume ->
+                                        Stream.concat(volume.getOwnersList().stream(), Stream.of(volume.getLeftBy())))
+                                .noneMatch(owner -> owner.startsWith(prefix)
+                                        && SlotVolumes.number(owner).isPresent()),
+                false,
+                "the data of another replica on 1 node",
+                "the data of other replicas on %d nodes",
+                (_, _) -> "add a node, or save and remove volume " + names.getFirst() + " there"));
     }
 
     boolean has(String volume, String node) {

@@ -177,7 +177,7 @@ final class PlacementPass {
     }
 
     private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> fit) {
-        var filters = VolumeHomes.withWritableDisk(group, fit);
+        var filters = VolumeHomes.forNewVolumes(state, group, fit);
         var tree = tree(group, Math.clamp(remaining, 1, tasks.size()), filters);
         var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
         Predicate<Candidate> fits = candidate -> passes(shrinking, candidate, Optional.empty());

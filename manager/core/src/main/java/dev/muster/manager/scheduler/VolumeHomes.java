@@ -111,7 +111,7 @@ final class VolumeHomes {
     }
 
     /** The filters for tasks that have no home yet. Their volumes could not be made on a read-only disk. */
-    static List<NodeFilter> withWritableDisk(TaskGroup group, List<NodeFilter> filters) {
+    static List<NodeFilter> forNewVolumes(ClusterState state, TaskGroup group, List<NodeFilter> filters) {
         var all = new ArrayList<>(filters);
         if (HomeVolumes.hasLocal(group.revision().getTask())) {
             all.add(new NodeFilter(
@@ -121,6 +121,7 @@ final class VolumeHomes {
                     "a read-only disk on 1 node",
                     "read-only disks on %d nodes",
                     (_, _) -> ""));
+            NumberedHome.forNewSlots(state, group).ifPresent(all::add);
         }
         return all;
     }

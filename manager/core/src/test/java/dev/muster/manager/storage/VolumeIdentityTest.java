@@ -242,6 +242,35 @@ class VolumeIdentityTest {
     }
 
     @Test
+    void dataThatAReplicaHasLeftIsReportedAndGoesToNoOther() {
+        deploy(numbered(2));
+        simulation.availability("node1", Availability.AVAILABILITY_DRAIN);
+        pass();
+        simulation.availability("node1", Availability.AVAILABILITY_ACTIVE);
+        simulation.scale("db", 1);
+        pass();
+        simulation.update("db", _ -> {
+            var spec = numbered(3);
+            spec.getTaskBuilder().getPlacementBuilder().setMaxReplicas(1);
+            return spec;
+        });
+        pass();
+        assertThat(running("db")).containsExactly("node3", "node2");
+        assertThat(problems().getFirst()).isEqualTo("WARNING was left behind on node1");
+
+        finish(cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
+                .setName(MEMBERS)
+                .setNode("node1")
+                .build()));
+        assertThat(running("db")).containsExactly("node1", "node2");
+
+        disks.host("node3").orElseThrow().disk.remove(MEMBERS);
+        pass();
+        assertThat(running("db")).containsExactly("node1", "node2", "node3");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void twoServicesKeepTheirOwnVolumesOfOneName() {
         for (int time = 0; time < 2; time++) {
             simulation.create(Specs.constrained(plain("one", 1), "node.hostname==node1"));

@@ -7,9 +7,11 @@ import dev.muster.api.DataCheck;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
@@ -41,6 +43,10 @@ record HomeRequests(NewOperations begun) {
                     volume,
                     "cannot be adopted: " + host + " has no such volume, or cannot read it" + begun.advice(volume));
         }
+        if (SlotVolumes.isLeftBehind(state, volume) && volume.getHome().equals(nodeId)) {
+            adopt(returned(volume), nodeId);
+            return;
+        }
         if (VolumeState.of(state, volume).isReadable() && !volume.getHome().equals(nodeId) && !request.getForce()) {
             throw refusal(
                     volume,
@@ -48,6 +54,30 @@ record HomeRequests(NewOperations begun) {
                             + " has instead, add --force");
         }
         adopt(volume, nodeId);
+    }
+
+    /** Gives a numbered replica the data back that it has left on a node. What it has now is left in the same way. */
+    private Volume returned(Volume volume) {
+        var state = begun.state;
+        var owner = volume.getLeftBy();
+        if (state.node(volume.getHome()).filter(NodeEligibility::takesTasks).isEmpty()) {
+            throw refusal(volume, "cannot be adopted: " + volume.getHomeName() + " is not available for new tasks");
+        }
+        state.volumeIndex().owned(volume.getName(), owner).ifPresent(present -> {
+            begun.changes.update(SlotVolumes.leave(present.toBuilder(), owner).build());
+            begun.response.addWarnings(owner + " returns to " + volume.getHomeName()
+                    + ". What it has written since stays on " + present.getHomeName());
+            VolumeRecords.users(state, List.of(volume.getName()), present.getHome()).stream()
+                    .filter(task -> SlotVolumes.owner(state, task).equals(owner))
+                    .forEach(this::replace);
+        });
+        return volume.toBuilder().clearLeftBy().addOwners(owner).build();
+    }
+
+    private void replace(Task task) {
+        if (!TaskStates.stopRequested(task)) {
+            begun.changes.update(task.toBuilder().setReplaceRequested(true).build());
+        }
     }
 
     private boolean has(Volume volume, String nodeId) {
@@ -77,10 +107,8 @@ record HomeRequests(NewOperations begun) {
                     .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
                     .filter(other -> VolumeRecords.isSingle(other) && isSameData(other, nodeId))
                     .forEach(volumes::add);
-            VolumeRecords.users(state, volumes.stream().map(Volume::getName).toList(), volume.getHome()).stream()
-                    .filter(task -> !TaskStates.stopRequested(task))
-                    .forEach(task -> begun.changes.update(
-                            task.toBuilder().setReplaceRequested(true).build()));
+            VolumeRecords.users(state, volumes.stream().map(Volume::getName).toList(), volume.getHome())
+                    .forEach(this::replace);
         }
         volumes.forEach(this::requireIdle);
         var adopted = volumes.stream().map(one -> adopted(one, nodeId)).toList();

@@ -4,6 +4,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Volume;
 import dev.muster.api.container.MountRules;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -51,10 +52,11 @@ final class VolumeFinder {
                 .orElseGet(() -> recorded(id));
     }
 
-    /** The node's own volume if that has the wrong data, or else the one that tasks follow. */
+    /** The node's own volume if that has the wrong data or was left behind, or else the one that tasks follow. */
     Volume toAdopt(String name, String nodeId) {
         var here = VolumeRecords.on(state, name, nodeId);
-        if (here.isPresent() && VolumeState.of(state, here.get()).isUnusable()) {
+        if (here.isPresent()
+                && (VolumeState.of(state, here.get()).isUnusable() || SlotVolumes.isLeftBehind(state, here.get()))) {
             return here.get();
         }
         if (state.volumes().containsKey(name)) {

@@ -174,7 +174,7 @@ final class HealthPass {
         }
         for (var id : ids) {
             var volume = Optional.ofNullable(state.volumes().get(id));
-            put(Topic.VOLUME, id, volume.flatMap(one -> StorageHealth.data(state, one, now)));
+            put(Topic.VOLUME, id, volume.flatMap(one -> StorageHealth.data(state, one)));
             put(Topic.BACKUP, id, volume.flatMap(one -> StorageHealth.backup(state, one, now)));
             put(Topic.STANDBY, id, volume.flatMap(one -> StorageHealth.standby(one, now)));
         }

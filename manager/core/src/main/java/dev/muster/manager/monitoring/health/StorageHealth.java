@@ -56,7 +56,10 @@ public final class StorageHealth {
     }
 
     /** A home that is lost is the problem of its node, and of the services that wait. */
-    static Optional<HealthProblem> data(ClusterState state, Volume volume, Instant now) {
+    static Optional<HealthProblem> data(ClusterState state, Volume volume) {
+        if (SlotVolumes.isLeftBehind(state, volume)) {
+            return Optional.of(leftBehind(state, volume));
+        }
         var found = VolumeState.of(state, volume);
         if ((!found.isUnusable() && volume.getDivergedOn().isEmpty()) || found instanceof VolumeState.Lost) {
             return Optional.empty();
@@ -90,7 +93,7 @@ public final class StorageHealth {
                         Topic.VOLUME,
                         volume.getId(),
                         services.isEmpty() ? Mark.WARN : Mark.BAD,
-                        Timestamps.of(now),
+                        since(state, volume),
                         volume.getName(),
                         advice.cause())
                 .setWhy(String.join(" ", why))
@@ -100,6 +103,32 @@ public final class StorageHealth {
                         .collect(Collectors.joining("\n")))
                 .setReason(Reason.newBuilder().setCode(Code.WRONG_DATA).addSubjects(volume.getName()))
                 .build());
+    }
+
+    /** The last change of the home, or of what it has. */
+    private static Timestamp since(ClusterState state, Volume volume) {
+        var home = state.node(volume.getHome()).orElseThrow().getMeta();
+        var found =
+                state.volumeIndex().reported(volume.getName(), volume.getHome()).getMeta();
+        return (found.getVersion() > home.getVersion() ? found : home).getUpdatedAt();
+    }
+
+    private static HealthProblem leftBehind(ClusterState state, Volume volume) {
+        var name = volume.getName();
+        var host = volume.getHomeName();
+        return Problems.of(
+                        Topic.VOLUME,
+                        volume.getId(),
+                        Mark.WARN,
+                        volume.getMeta().getUpdatedAt(),
+                        name,
+                        "was left behind on " + host)
+                .setWhy("The replica " + volume.getLeftBy()
+                        + " has gone on without this data, on another node. No other replica gets it.")
+                .setFix("Return the replica to it, which deletes nothing: muster volume adopt " + name + " "
+                        + VolumeAdvice.reference(state, volume.getHome()) + "\nOr, if it is not needed, run this on "
+                        + host + ": muster volume rm " + name)
+                .build();
     }
 
     static Optional<HealthProblem> backup(ClusterState state, Volume volume, Instant now) {

@@ -57,6 +57,30 @@ public final class SlotVolumes {
         return owner.substring(0, owner.lastIndexOf('.'));
     }
 
+    /** Empty unless the owner is a numbered replica. */
+    public static Optional<Long> number(String owner) {
+        return Optional.of(owner.substring(owner.lastIndexOf('.') + 1))
+                .filter(slot -> slot.matches("\\d{1,18}"))
+                .map(Long::valueOf);
+    }
+
+    /** The slot goes on with other data. If it is numbered, and nobody shares the volume, the record remembers it. */
+    public static Volume.Builder leave(Volume.Builder volume, String owner) {
+        var others = volume.getOwnersList().stream()
+                .filter(other -> !other.equals(owner))
+                .toList();
+        return volume.clearOwners()
+                .addAllOwners(others)
+                .setLeftBy(others.isEmpty() && number(owner).isPresent() ? owner : "");
+    }
+
+    /** Whether the volume still has the earlier data of a replica whose service cares about it. */
+    public static boolean isLeftBehind(ClusterState state, Volume volume) {
+        return !volume.getLeftBy().isEmpty()
+                && mounts(state, volume.getLeftBy(), volume.getName())
+                && state.node(volume.getHome()).isPresent();
+    }
+
     /** The names of the existing services whose slots own the volume, and which still mount one of that name. */
     public static List<String> services(ClusterState state, VolumeOrBuilder volume) {
         return volume.getOwnersList().stream()

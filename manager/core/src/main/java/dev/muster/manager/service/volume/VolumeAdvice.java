@@ -174,7 +174,11 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                                 "if that host is lost, give up its copy",
                                 "muster node rm " + reference(standby.getNodeId())));
                     } else {
-                        forget(condition);
+                        add(
+                                Action.FORGET,
+                                volume.getHome(),
+                                condition + "start without its data",
+                                "forget " + volume.getId());
                     }
                 } else {
                     ways.add(new Way(
@@ -220,7 +224,12 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                         volume.getHome(),
                         "or go on with " + (check == DataCheck.EMPTIED ? "the empty volume" : "what " + home + " has"));
             } else {
-                forget("or ");
+                add(
+                        Action.FORGET,
+                        volume.getHome(),
+                        "or start "
+                                + (check == DataCheck.MISSING ? "without its data" : "with the files that are left"),
+                        "forget " + volume.getId());
             }
             return advice(cause);
         }
@@ -267,7 +276,11 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             }
             adopt(
                     id,
-                    (later.isPresent() ? "use the newer volume of that name on " : "use the same data on ")
+                    (later.isPresent()
+                                    ? "use the newer volume of that name on "
+                                    : NodeEligibility.unreachable(state.node(volume.getHome()))
+                                            ? "use the same data on "
+                                            : "use its newest data on ")
                             + (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "")
                             + host(id));
             return true;
@@ -336,10 +349,6 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
 
         private void adopt(String nodeId, String text) {
             add(Action.ADOPT, nodeId, text, "adopt " + volume.getName() + " " + reference(nodeId));
-        }
-
-        private void forget(String condition) {
-            add(Action.FORGET, volume.getHome(), condition + "start without its data", "forget " + volume.getId());
         }
 
         private void repair(String nodeId, String text) {

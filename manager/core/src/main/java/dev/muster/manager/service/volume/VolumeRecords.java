@@ -80,6 +80,7 @@ public final class VolumeRecords {
         return volume.clearHome()
                 .clearVersion()
                 .clearOwners()
+                .clearLeftBy()
                 .clearOrders()
                 .clearDivergedOn()
                 .clearStandbyFailure();

@@ -129,16 +129,27 @@ final class RecordOwners {
         if (!LegacyVolumes.reportsVersions(state, nodeId)) {
             records.put(volume.build());
         } else if (claims.merge(name, 1, Integer::sum) <= MAX_OF_ONE_NAME) {
-            earlier.flatMap(records::get).ifPresent(other -> store(without(other.toBuilder(), owner::equals)));
+            earlier.flatMap(records::get).ifPresent(other -> leave(other, owner, volume));
             here.ifPresent(renamed -> records.delete(renamed.getId()));
+            records.get(id)
+                    .filter(left -> !left.getLeftBy().isEmpty())
+                    .ifPresent(left -> records.put(left.toBuilder()
+                            .setId(VolumeRecords.ownId(name, left.getHome()))
+                            .build()));
             without(
                     volume,
                     other -> other.equals(owner)
                             || state.serviceNamed(SlotVolumes.serviceName(other))
                                     .isEmpty());
-            records.put(volume.addOwners(owner).build());
+            records.put(volume.addOwners(owner).clearLeftBy().build());
             services.add(task.getServiceId());
         }
+    }
+
+    /** Nothing stays behind if the same data has come to the new node. */
+    private void leave(Volume earlier, String owner, Volume.Builder next) {
+        var left = SlotVolumes.leave(earlier.toBuilder(), owner);
+        store(earlier.getVersion().getId().equals(next.getVersion().getId()) ? left.clearLeftBy() : left);
     }
 
     /** Whether the record of the slot's only volume can have the plain name as its id, which a move needs. */
@@ -173,7 +184,7 @@ final class RecordOwners {
 
     /** For a task that may use any data. If no other service owns the volume, its backups go on with what the node has. */
     private void release(Task task, Volume.Builder volume) {
-        without(volume, owner -> SlotVolumes.serviceName(owner).equals(task.getServiceName()));
+        without(volume.clearLeftBy(), owner -> SlotVolumes.serviceName(owner).equals(task.getServiceName()));
         if (volume.getOwnersCount() == 0
                 && !records.isBusy(volume.getId())
                 && VolumeState.of(state, volume.build()) instanceof VolumeState.Wrong(var _, var found)
@@ -189,7 +200,9 @@ final class RecordOwners {
     }
 
     private void store(Volume.Builder volume) {
-        if (volume.getImplicit() && volume.getOwnersCount() == 0) {
+        if (volume.getImplicit()
+                && volume.getOwnersCount() == 0
+                && volume.getLeftBy().isEmpty()) {
             records.delete(volume.getId());
         } else {
             records.put(volume.build());

@@ -52,9 +52,11 @@ record Fixes(PageModel model, HealthProblem problem) {
             case DEPLOY -> deploy(id);
             case UPDATE -> rolledBack(model.state().service(id).orElseThrow());
             case VOLUME ->
-                Fix.recovery(
-                        model.state(),
-                        Objects.requireNonNull(model.state().volumes().get(id)));
+                !problem.hasReason()
+                        ? List.of(Fix.link("See the volume", Problem.link(problem)))
+                        : Fix.recovery(
+                                model.state(),
+                                Objects.requireNonNull(model.state().volumes().get(id)));
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
             case STANDBY ->
                 standby(Objects.requireNonNull(model.state().volumes().get(id)));

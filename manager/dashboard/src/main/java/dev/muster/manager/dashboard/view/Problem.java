@@ -106,12 +106,15 @@ public record Problem(
                         ? problem.getFix()
                         : NodeHealth.CHECK_HOST;
             case VOLUME ->
-                VolumeWay.all(
-                                model.state(),
-                                Objects.requireNonNull(model.state().volumes().get(problem.getId())))
-                        .stream()
-                        .map(VolumeWay::text)
-                        .collect(Collectors.joining(" "));
+                !problem.hasReason()
+                        ? problem.getFix().replace("\n", ". ")
+                        : VolumeWay.all(
+                                        model.state(),
+                                        Objects.requireNonNull(
+                                                model.state().volumes().get(problem.getId())))
+                                .stream()
+                                .map(VolumeWay::text)
+                                .collect(Collectors.joining(" "));
             case SAVED_STATE, SHARED_IMAGE, ADDRESS, CLONE, NETWORK, MIGRATION -> problem.getFix();
             default -> "";
         };
