@@ -165,6 +165,23 @@ class VolumeIdentityTest {
     }
 
     @Test
+    void dataOnAReadOnlyDiskCanBeAdoptedAndThenMoved() {
+        var home = deploy(database());
+        new HostFaults(cluster, disks, random).rejoin(home);
+        home.disk.readOnly = true;
+        pass();
+
+        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
+                .setName(VOLUME)
+                .setNode(home.node)
+                .build());
+
+        assertThat(adoption.getOperationsList()).isEmpty();
+        assertThat(adoption.getWarningsList().getLast()).endsWith("muster volume move shop_data");
+        assertThat(finish(cluster.move(VOLUME, ""))).isEqualTo(StorageOperation.Step.DONE);
+    }
+
+    @Test
     void theCopyOfEachDeletedVolumeCanBePromoted() {
         var ids = new ArrayList<String>();
         for (int time = 0; time < 2; time++) {

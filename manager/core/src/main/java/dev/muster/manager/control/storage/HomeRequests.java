@@ -112,7 +112,12 @@ record HomeRequests(NewOperations begun) {
         }
         volumes.forEach(this::requireIdle);
         var adopted = volumes.stream().map(one -> adopted(one, nodeId)).toList();
-        if (LegacyVolumes.reportsVersions(state, nodeId)) {
+        if (state.node(nodeId).orElseThrow().getVolumeList().getReadOnly()) {
+            // The next copy or move gives them a generation.
+            adopted.forEach(begun::store);
+            begun.response.addWarnings("the disk of " + NodeName.of(state, nodeId)
+                    + " is read-only. Repair it, or run: muster volume move " + volume.getName());
+        } else if (LegacyVolumes.reportsVersions(state, nodeId)) {
             begun.begin(Operations.adoption(adopted, begun.random, begun.changes.at()), adopted);
         } else {
             adopted.forEach(begun::store);
