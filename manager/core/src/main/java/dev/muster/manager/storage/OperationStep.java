@@ -235,7 +235,7 @@ public final class OperationStep {
         if (!StorageOperations.switches(operation) || Math.min(nodeLevel, state.featureLevel()) < FeatureLevel.V0_2_0) {
             return List.of();
         }
-        return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+        return VolumeGroup.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
                 .filter(task -> TaskStates.active(task)
                         && !TaskStates.extra(task)
                         && TaskStates.reached(task, TaskState.TASK_STARTING))
@@ -279,9 +279,9 @@ public final class OperationStep {
 
     /** The tasks of a node that is down are given up, and not waited for: only a restore or a promotion goes on without it. */
     private void stopTasks() {
-        boolean lost = NodeEligibility.unreachable(state.node(operation.getFrom()));
-        var tasks = VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
-                .filter(task -> !lost || !TaskStates.stopRequested(task))
+        var tasks = VolumeGroup.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+                .filter(task ->
+                        !NodeEligibility.unreachable(state.node(task.getNodeId())) || !TaskStates.stopRequested(task))
                 .toList();
         if (tasks.isEmpty()) {
             step(operation.toBuilder(), Step.SWITCHING);

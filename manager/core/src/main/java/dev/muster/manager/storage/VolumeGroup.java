@@ -7,6 +7,7 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.volume.HomeVolumes;
@@ -113,6 +114,21 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                 .flatMap(name -> of(state, all, name, nodeId).uses().stream()
                         .filter(use -> use.single().contains(name)
                                 || (use.names().contains(name) && use.nodeId().equals(nodeId))))
+                .distinct()
+                .toList();
+    }
+
+    /** The tasks that use the volumes of this home. Without one, a task may have started empty on any node. */
+    public static List<Task> users(ClusterState state, List<String> names, String home) {
+        if (!home.isEmpty()) {
+            return VolumeRecords.users(state, names, home);
+        }
+        var all = uses(state);
+        return names.stream()
+                .flatMap(name -> all.getOrDefault(name, List.of()).stream()
+                        .filter(use -> use.single().contains(name))
+                        .flatMap(use -> use.tasks().stream())
+                        .filter(task -> TaskStates.holds(task) && !VolumeRecords.hasOwn(state, name, task.getNodeId())))
                 .distinct()
                 .toList();
     }

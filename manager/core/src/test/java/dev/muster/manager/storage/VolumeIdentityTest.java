@@ -25,6 +25,7 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -179,6 +180,22 @@ class VolumeIdentityTest {
         assertThat(adoption.getOperationsList()).isEmpty();
         assertThat(adoption.getWarningsList().getLast()).endsWith("muster volume move shop_data");
         assertThat(finish(cluster.move(VOLUME, ""))).isEqualTo(StorageOperation.Step.DONE);
+    }
+
+    @Test
+    void aPromotionStopsATaskThatHasStartedEmptyOnANodeThatHasNotSaidSo() {
+        var home = deploy(database());
+        remove("db");
+        home.disk.remove(VOLUME);
+        disks.promised(VOLUME).clear();
+        pass();
+        home.silentUntil = Instant.MAX;
+        assertThat(deploy(mounting(Specs.replicated("db", 1), VOLUME, Map.of())))
+                .isSameAs(home);
+
+        finish(cluster.calls.promote(promotion().setForce(true).build()));
+
+        assertThat(running("db")).containsExactly("node2");
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.DeletedVolumes;
 import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,7 @@ record HomeRequests(NewOperations begun) {
                     .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
                     .filter(other -> VolumeRecords.isSingle(other) && isSameData(other, nodeId))
                     .forEach(volumes::add);
-            VolumeRecords.users(state, volumes.stream().map(Volume::getName).toList(), volume.getHome())
+            VolumeGroup.users(state, volumes.stream().map(Volume::getName).toList(), volume.getHome())
                     .forEach(this::replace);
         }
         volumes.forEach(this::requireIdle);

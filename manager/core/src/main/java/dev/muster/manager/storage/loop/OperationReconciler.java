@@ -49,7 +49,9 @@ final class OperationReconciler implements ControlLoop {
                 || touched.touches(Kind.KIND_NODE);
         if (!any
                 && state.operations().values().stream()
-                        .noneMatch(one -> touched.nodes().contains(one.getFrom())
+                        .noneMatch(one -> (one.getStep() == StorageOperation.Step.STOPPING
+                                        && one.getFrom().isEmpty())
+                                || touched.nodes().contains(one.getFrom())
                                 || touched.nodes().contains(one.getTo()))) {
             return Decision.NOTHING;
         }

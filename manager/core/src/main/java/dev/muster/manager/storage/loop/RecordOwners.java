@@ -167,10 +167,12 @@ final class RecordOwners {
         return named.get().getOwnersList().stream().allMatch(owner::equals);
     }
 
-    /** Empty until the volume has files. A deleted volume's record is used again, since it lists the copies. */
+    /** Empty until the volume has files. A deleted volume's record is used again at once, since it lists the copies. */
     private Optional<Volume.Builder> created(String id, String name, String nodeId) {
         var deleted = records.get(id).filter(volume -> !volume.getImplicit());
         boolean filled = state.volumeIndex().reported(name, nodeId).getContent() == ReportedVolume.Content.FILLED
+                || (deleted.isPresent()
+                        && state.volumeIndex().reported(name, nodeId).getContent() == ReportedVolume.Content.EMPTY)
                 || (deleted.isPresent()
                         && !LegacyVolumes.reportsVersions(state, nodeId)
                         && state.nodesWithVolume(name).contains(nodeId));
