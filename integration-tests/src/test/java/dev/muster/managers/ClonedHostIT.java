@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Order(176)
 @Tag("group.managers")
 class ClonedHostIT {
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     private final TestCluster cluster;
     private final SwarmView swarm;

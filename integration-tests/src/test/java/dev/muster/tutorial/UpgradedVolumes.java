@@ -19,7 +19,7 @@ record UpgradedVolumes(TestCluster cluster) {
     /** Writes each line to its volume first, and then outside the cluster. */
     private static final String CREATE = """
         muster service create -q --name notes --constraint node.labels.data==yes --stop-signal SIGKILL \\
-            --mount source=notes,target=/data --mount type=bind,source=%s,target=/out nginx:alpine \\
+            --mount source=notes,target=/data --mount type=bind,source=OUTSIDE,target=/out nginx:alpine \\
             sh -c 'while line=$HOSTNAME-$((n += 1)); echo $line >>/data/lines; do echo $line >>/out/lines; sleep 1; done'
         """;
 
@@ -31,7 +31,11 @@ record UpgradedVolumes(TestCluster cluster) {
         """;
 
     void beginCopyAndMove() throws IOException {
-        cluster.type(1, CREATE.formatted(Files.createDirectories(outside()))).ok();
+        cluster.type(
+                        1,
+                        CREATE.replace(
+                                "OUTSIDE", Files.createDirectories(outside()).toString()))
+                .ok();
         Files.writeString(cluster.file(OTHER, "/usr/local/bin/rsync"), SLOW_RSYNC);
         cluster.type(OTHER, "chmod +x /usr/local/bin/rsync && touch /run/slow").ok();
         cluster.type(1, "muster node update --label-add data=yes node-2").ok();

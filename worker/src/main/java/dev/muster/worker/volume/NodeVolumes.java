@@ -24,7 +24,11 @@ public final class NodeVolumes {
         this(volumes, tasks, (_, _) -> false);
     }
 
-    /** @param hasLeft whether a task's slot has its data of a volume on another node now. A user may then remove it by name */
+    /**
+     * For a node with tasks.
+     *
+     * @param hasLeft whether a task's slot has its data of a volume on another node now. A user may then remove it by name
+     */
     public NodeVolumes(
             LocalVolumes volumes, Supplier<Map<String, Set<String>>> tasks, BiPredicate<String, String> hasLeft) {
         this.hasLeft = hasLeft;

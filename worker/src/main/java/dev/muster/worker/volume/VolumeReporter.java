@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -139,7 +140,7 @@ public final class VolumeReporter {
                     .forEach(names::add);
             for (var name : names) {
                 var volume = found.getOrDefault(name, absent(name));
-                if (report.getWhole() || !volume.equals(sent.get(name))) {
+                if (report.getWhole() || !Objects.equals(volume, sent.get(name))) {
                     report.addVolumes(volume);
                 }
             }

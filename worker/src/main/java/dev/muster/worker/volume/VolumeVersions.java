@@ -41,7 +41,11 @@ public final class VolumeVersions {
         }
     }
 
-    /** @param options the content of {@code opts.json} */
+    /**
+     * The id of a volume.
+     *
+     * @param options the content of {@code opts.json}
+     */
     public static String id(byte[] options) throws IOException {
         return VolumeFile.id(options);
     }

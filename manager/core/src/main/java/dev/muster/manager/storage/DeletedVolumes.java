@@ -66,7 +66,11 @@ public final class DeletedVolumes {
                 + copies.volume().getName();
     }
 
-    /** @param byTime whether a promotion would choose another copy by itself */
+    /**
+     * How to get a copy of replaced data back.
+     *
+     * @param byTime whether a promotion would choose another copy by itself
+     */
     public static String promotion(ClusterState state, Volume volume, StandbyCopy copy, boolean byTime) {
         return "To get " + CopyList.text(state, copy) + ", which is kept for a day: muster volume promote --force "
                 + (byTime ? "--at " + StorageOperations.time(copy.getAt()) + " " : "") + volume.getName();

@@ -22,7 +22,11 @@ public final class CrowdedCluster {
         return LongStream.range(Seeds.FIRST, Seeds.FIRST + Seeds.count(40));
     }
 
-    /** @param change of the spec of {@code db}, whose first replica is on node1 */
+    /**
+     * The cluster of a seed.
+     *
+     * @param change of the spec of {@code db}, whose first replica is on node1
+     */
     public static StorageCluster of(long seed, UnaryOperator<ServiceSpec.Builder> change) {
         var random = new SplittableRandom(seed);
         var simulation = new Simulation(seed);

@@ -61,7 +61,7 @@ final class DataSimulation {
                 UnaryOperator.identity(),
                 new SplittableRandom(-seed)
                         .ints(Math.floorMod(seed, 4) * 2L, 0, Fault.values().length)
-                        .mapToObj(index -> Fault.values()[index])
+                        .mapToObj(List.of(Fault.values())::get)
                         .toList());
     }
 

@@ -33,6 +33,7 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeListStatus;
+import dev.muster.api.VolumePolicy;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
@@ -210,7 +211,7 @@ class FixTargetsTest {
                 .setBackupFailure(FAILURE)
                 .build());
         var missing = volume("missing", "node2").setVersion(DataVersion.getDefaultInstance());
-        cluster.put(missing.setPolicy(missing.getPolicy()).build());
+        cluster.put(missing.setPolicy(VolumePolicy.getDefaultInstance()).build());
         cluster.put(FollowedStack.newBuilder()
                 .setId("blog")
                 .setFailure(FollowFailure.newBuilder().setError("refused"))

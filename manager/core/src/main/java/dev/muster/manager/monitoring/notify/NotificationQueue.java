@@ -17,7 +17,11 @@ public final class NotificationQueue {
         add(queue, text, List.of());
     }
 
-    /** @param ways the lines that follow the text */
+    /**
+     * Adds a message with advice.
+     *
+     * @param ways the lines that follow the text
+     */
     public static void add(Notifications.Builder queue, String text, List<String> ways) {
         queue.addQueue(line(text) + ways.stream().map(way -> "\n- " + line(way)).collect(Collectors.joining()));
         dropBefore(queue, end(queue) - MAX_MESSAGES);

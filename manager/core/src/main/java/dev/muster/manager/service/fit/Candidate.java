@@ -99,7 +99,11 @@ public final class Candidate {
         return free;
     }
 
-    /** @param former the task that ends before the new one starts, if there is one */
+    /**
+     * Whether the node has these resources free.
+     *
+     * @param former the task that ends before the new one starts, if there is one
+     */
     public boolean covers(Resources reserved, Optional<Task> former) {
         if (reserved.getGenericCount() > 0) {
             readTasks();

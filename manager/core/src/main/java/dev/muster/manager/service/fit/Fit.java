@@ -34,7 +34,11 @@ public final class Fit {
         this.users = new VolumeUsers(state);
     }
 
-    /** @param former the task that ends before the new one starts, if there is one */
+    /**
+     * Whether the task fits the node.
+     *
+     * @param former the task that ends before the new one starts, if there is one
+     */
     public static boolean passes(List<NodeFilter> filters, Candidate candidate, Optional<Task> former) {
         for (var filter : filters) {
             if (!filter.passes().passes(candidate, former)) {
