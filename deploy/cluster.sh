@@ -109,7 +109,7 @@ power_on() {
     host_files "node-$1"
     mkdir -p "$dir/node-$1"
     host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
-    disk_mount "$1"
+    disk_boot "$1"
     underlay_plug "$1"
     if [ -n "$vpn" ]; then vpn_up "$1"; fi
     if [ -n "$empty" ]; then systemd_await "$1"; fi

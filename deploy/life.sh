@@ -2,7 +2,8 @@
 # Tests a cluster's life. Three managers and a worker run a few small services while ordinary events follow each other:
 # crashes, updates, rollbacks, drains, restarts of daemons, power cuts. After an event, the containers must reach their
 # neighbours, ports, data and secrets, and what Muster says must be true. At the end nothing may be left. A database
-# under numbered writes is renamed, moved, restored and promoted meanwhile, and may lose only what a command has said.
+# under numbered writes is renamed, moved, restored and promoted meanwhile, and meets old, missing and read-only disks.
+# It may lose only what a command has said.
 #   life.sh [--seed N] [--events N] [--ledger] [--no-build]
 #   --seed N     default: random. The same seed gives the same events, but not the same timing
 #   --events N   default: 50. An event takes about 15 seconds

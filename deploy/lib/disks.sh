@@ -4,9 +4,15 @@
 disk_image() { printf '%s/hosts/node-%d/volumes.img\n' "$dir" "$1"; }
 
 disk_mount() {
-    if [ ! -e "$(disk_image "$1")" ]; then return; fi
     mkdir -p "$dir/node-$1/volumes"
     host_run "node-$1" mount -o loop "$(disk_image "$1")" "$dir/node-$1/volumes"
+}
+
+# The hosts share a kernel, but only a new boot id tells the daemon that unsynced writes may be lost.
+disk_boot() {
+    if [ ! -e "$(disk_image "$1")" ]; then return; fi
+    host_run "node-$1" sh -c 'cd /proc/sys/kernel/random && cat uuid >/run/boot_id && mount --bind /run/boot_id boot_id'
+    disk_mount "$1"
 }
 
 # disk_add I TYPE [SIZE]

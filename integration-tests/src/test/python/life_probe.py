@@ -5,6 +5,7 @@ argument, the test sends one line with a list of questions, and gets one line wi
 """
 
 import json
+import os
 import secrets
 import signal
 import socket
@@ -160,7 +161,9 @@ def mark_volume() -> None:
     """The first task that uses the volume leaves its id there."""
     mark = Path("/data/mark")
     if mark.parent.is_dir() and not mark.exists():
-        mark.write_text(ID, "utf-8")
+        with mark.open("wb", buffering=0) as file:
+            file.write(ID.encode())
+            os.fsync(file.fileno())
 
 
 def main() -> None:

@@ -59,7 +59,10 @@ final class Alerts {
     }
 
     private List<Message> messages() {
-        return outside.notifications("").stream()
+        // The items of a list belong to the line before them.
+        return String.join("\n", outside.notifications(""))
+                .replaceAll("\n\\d+ - ", " - ")
+                .lines()
                 .map(MESSAGE::matcher)
                 .filter(Matcher::matches)
                 .map(line ->
@@ -67,7 +70,7 @@ final class Alerts {
                 .toList();
     }
 
-    private List<JsonNode> problems() {
+    List<JsonNode> problems() {
         var status = life.cluster.type(life.model.manager(), "muster status --format json");
         var problems = status.out().lines().map(Alerts::parse).toList();
         assertThat(status.exit())

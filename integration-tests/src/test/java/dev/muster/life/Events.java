@@ -23,8 +23,8 @@ final class Events {
     private static final Set<EventKind> LAST_OF_ROUND =
             EnumSet.of(EventKind.ROUTE_IS_RENAMED, EventKind.STACK_GOES_BACK, EventKind.LEDGER);
 
-    /** Half of the ledger's kinds, because these events take longest. */
-    private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 2;
+    /** A third of the ledger's kinds, because these events take longest. */
+    private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 3;
 
     static final int ROUND = EventKind.values().length - 1 + OF_LEDGER;
 

@@ -41,7 +41,7 @@ final class Ledger {
           $NAME:
             image: postgres:15-alpine
             entrypoint: [sh, /out/database.sh]
-            environment: {POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_INITDB_ARGS: --wal-segsize=1 --no-sync}
+            environment: {POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_INITDB_ARGS: --wal-segsize=1}
             volumes: [data:/var/lib/postgresql, *out]
             networks: {default: {aliases: [db]}}
             deploy: {restart_policy: {delay: 1s}}
@@ -61,7 +61,8 @@ final class Ledger {
     /** Keeps the volume for two seconds after the database has ended, as one that takes time to stop would. */
     private static final String DATABASE = """
         owner=/var/lib/postgresql/owner
-        hostname >$owner
+        hostname >>/out/starts
+        hostname >$owner || exit
         check() { [ "$(cat $owner)" = "$(hostname)" ] || echo "$(cat $owner) has started beside $(hostname)" >>/out/overlaps; }
         docker-entrypoint.sh postgres &
         trap "stopping=yes" INT TERM
@@ -161,12 +162,20 @@ final class Ledger {
 
     /** The host that has the volume where a task can use it. */
     int home() {
-        var homes = Model.HOSTS.stream()
-                .filter(host -> Files.exists(
-                        life.cluster.dir().resolve("node-" + host + "/volumes/" + VOLUME + "/_data/owner")))
-                .toList();
-        assertThat(homes).as("the hosts with the volume " + VOLUME).hasSize(1);
-        return homes.getFirst();
+        return life.disks.home(VOLUME, "owner");
+    }
+
+    /** How many of the database's containers have started so far. */
+    int starts() {
+        return read("starts").size();
+    }
+
+    /** Such as "node-2, 5 seconds ago". */
+    String standby() {
+        return life.cluster
+                .type(life.model.manager(), "muster volume status --format '{{.Standby}}'")
+                .ok()
+                .strip();
     }
 
     boolean canRun() {

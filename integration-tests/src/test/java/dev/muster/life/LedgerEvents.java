@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,12 @@ final class LedgerEvents {
         RELEASE,
         REGISTRY_IS_AWAY,
         TARGET_IS_AWAY,
-        DAEMON_IS_AWAY
+        DAEMON_IS_AWAY,
+        HOME_HAS_OLDER_DISK,
+        HOME_HAS_NO_DISK,
+        HOME_TURNS_READ_ONLY,
+        STANDBY_HAS_WRONG_DISK,
+        BOTH_HAVE_OLDER_DISKS
     }
 
     private enum Disturbance {
@@ -66,6 +72,7 @@ final class LedgerEvents {
 
     private RandomGenerator random;
     private boolean disturbed;
+    private boolean disturbanceIsDue;
 
     LedgerEvents(Life life, BackupServer server, SplittableRandom seeds) {
         this.life = life;
@@ -83,8 +90,10 @@ final class LedgerEvents {
         }
         var kind = round.removeLast();
         disturbed = random.nextBoolean();
+        disturbanceIsDue = disturbed;
         life.note("    the ledger: " + kind + (disturbed ? ", and more at once" : ""));
         var task = ledger.task().path("ID").asText();
+        var disks = new DiskEvents(life, random, () -> disturbOnce(kind));
         switch (kind) {
             case RENAME -> rename();
             case DEPLOY_ANEW -> deployAnew();
@@ -96,10 +105,13 @@ final class LedgerEvents {
             case REGISTRY_IS_AWAY -> moveWithoutRegistry(task);
             case TARGET_IS_AWAY -> backUpWithoutTarget();
             case DAEMON_IS_AWAY -> awaitDaemon();
+            case HOME_HAS_OLDER_DISK -> disks.homeHasOlderDisk();
+            case HOME_HAS_NO_DISK -> disks.homeHasNoDisk();
+            case HOME_TURNS_READ_ONLY -> disks.homeTurnsReadOnly();
+            case STANDBY_HAS_WRONG_DISK -> disks.standbyHasWrongDisk();
+            case BOTH_HAVE_OLDER_DISKS -> disks.bothHaveOlderDisks();
         }
-        if (disturbed) {
-            disturb(pick(List.of(Disturbance.values())));
-        }
+        disturbOnce(kind);
         settle();
         if (!disturbed
                 && Set.of(Kind.POLICY, Kind.RELEASE, Kind.TARGET_IS_AWAY, Kind.DAEMON_IS_AWAY)
@@ -107,6 +119,21 @@ final class LedgerEvents {
             assertThat(ledger.task().path("ID").asText())
                     .as("the database's task after " + kind)
                     .isEqualTo(task);
+        }
+    }
+
+    private void disturbOnce(Kind kind) {
+        if (disturbanceIsDue) {
+            disturbanceIsDue = false;
+            var choices = EnumSet.allOf(Disturbance.class);
+            if (kind == Kind.HOME_TURNS_READ_ONLY) {
+                // These would end the fault.
+                choices.removeAll(Set.of(Disturbance.MOVE, Disturbance.POWER_CUT));
+            } else if (kind == Kind.STANDBY_HAS_WRONG_DISK) {
+                // The late mount would hide a volume that has moved there.
+                choices.remove(Disturbance.MOVE);
+            }
+            disturb(pick(List.copyOf(choices)));
         }
     }
 
@@ -161,14 +188,18 @@ final class LedgerEvents {
         return pick(Model.HOSTS.stream().filter(host -> host != home).toList());
     }
 
-    /** Runs {@code muster volume …}. If nothing disturbs it, it must succeed, and the database must run when it returns. */
     private Optional<Instant> operate(String arguments) {
-        var run = life.type("muster volume " + arguments + (disturbed ? " -d" : ""));
+        return operate(arguments, disturbed);
+    }
+
+    /** Runs {@code muster volume …}. Unless it is detached, it must succeed, and the database must run when it returns. */
+    Optional<Instant> operate(String arguments, boolean detached) {
+        var run = life.type("muster volume " + arguments + (detached ? " -d" : ""));
         var lostSince = LOSS.matcher(run.err())
                 .results()
                 .map(found -> Instant.parse(found.group(1)))
                 .findFirst();
-        if (!disturbed) {
+        if (!detached) {
             run.ok();
             lostSince.ifPresent(ledger::excuse);
             ledger.task();
@@ -211,10 +242,7 @@ final class LedgerEvents {
 
     /** Either command must bring back recent data, whichever copy is the newest. */
     private void loseHome() {
-        life.await(() -> assertThat(life.cluster
-                        .type(life.model.manager(), "muster volume status --format '{{.Standby}}'")
-                        .ok())
-                .contains("second"));
+        life.await(() -> assertThat(ledger.standby()).contains("second"));
         if (!disturbed && random.nextBoolean()) {
             // What the move leaves behind may still be the newest copy.
             operate("move " + Ledger.VOLUME + " node-" + otherHost());
@@ -285,14 +313,14 @@ final class LedgerEvents {
         }
     }
 
-    private void takeAway(String how, int host) {
+    void takeAway(String how, int host) {
         life.releases.mayLoseTasks();
         life.model.off = host;
         life.host(how, host);
         life.awaitLeader();
     }
 
-    private void bringBack() {
+    void bringBack() {
         if (life.model.off != Model.NO_HOST) {
             life.host("start", life.model.off);
             life.model.off = Model.NO_HOST;

@@ -48,6 +48,7 @@ final class Life {
 
     final TestCluster cluster;
     final Model model = new Model();
+    final Disks disks = new Disks(this);
     final Project project = new Project(this);
     final Routes routes = new Routes(this);
     final FloatingIp floating = new FloatingIp(this);
@@ -125,6 +126,7 @@ final class Life {
         progress.accept(origin);
         try (backups;
                 servers) {
+            disks.create();
             events.run();
             progress.accept("the ledger: " + ledger.counts());
         } catch (AssertionError | RuntimeException e) {
@@ -263,7 +265,7 @@ final class Life {
     /** The cheap checks come first. */
     private Census check(Reported reported) {
         var census = census();
-        var tasks = new TaskPromises(model, census, reported, cluster.dir());
+        var tasks = new TaskPromises(model, census, reported, disks);
         var statements = new Statements(cluster, model, census);
         tasks.check();
         statements.checkTasks(reported, tasks);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A short life, with each kind of event once and half of the ledger's kinds, in the order that the seed gives.
+ * A short life, with each kind of event once and a third of the ledger's kinds, in the order that the seed gives.
  * {@code deploy/life.sh} runs longer ones.
  */
 @OnCluster(managers = Model.MANAGERS, workers = 1, daemons = Life.DAEMON_OPTIONS)

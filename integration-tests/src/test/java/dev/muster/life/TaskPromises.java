@@ -3,16 +3,11 @@ package dev.muster.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.life.Census.Container;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * The right containers run, and each finds its data, its secret, its GPU and the daemon's socket.
- *
- * @param dir the cluster's directory
  */
-record TaskPromises(Model model, Census census, Reported reported, Path dir) {
+record TaskPromises(Model model, Census census, Reported reported, Disks disks) {
     void check() {
         for (Service service : Service.values()) {
             checkContainers(service);
@@ -54,16 +49,8 @@ record TaskPromises(Model model, Census census, Reported reported, Path dir) {
             return 0;
         }
         return (int) reported.slots(service).stream()
-                .filter(slot -> !model.activeHosts().contains(home(service.volume(slot))))
+                .filter(slot -> !model.activeHosts().contains(disks.home(service.volume(slot), "mark")))
                 .count();
-    }
-
-    private int home(String volume) {
-        List<Integer> homes = Model.HOSTS.stream()
-                .filter(host -> Files.exists(dir.resolve("node-" + host + "/volumes/" + volume + "/_data/mark")))
-                .toList();
-        assertThat(homes).as("the hosts with data in the volume %s", volume).hasSize(1);
-        return homes.getFirst();
     }
 
     private void checkContents(Container container) {
