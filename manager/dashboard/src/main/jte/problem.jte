@@ -20,7 +20,8 @@
   </div>
   <div class="actions">
     @for(int i = 0; i < fixes.size(); i++)
-      !{var css = !fixes.get(i).equals(problem.fixes().getFirst()) ? "quiet" : problem.equals(urgent) ? "fix primary" : "fix";}
+      !{var leads = fixes.get(i).equals(problem.fixes().getFirst());}
+      !{var css = !leads ? "quiet" : problem.equals(urgent) ? "fix primary" : "fix";}
       @template.fix(frame = frame, fix = fixes.get(i), css = css)
     @endfor
     @if(!problem.dismissal().isEmpty())

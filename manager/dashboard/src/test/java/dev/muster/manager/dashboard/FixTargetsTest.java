@@ -342,16 +342,14 @@ class FixTargetsTest {
         changeCluster(one -> one.getBackupTargetBuilder().setAddress("/backups"));
         for (var volume : volumes) {
             cluster.put(volume.build());
-            var advice = VolumeAdvice.of(cluster.state(), volume.build())
-                    .orElseThrow()
-                    .line();
-            waitsWith(volume.getName(), Explained.of(Code.VOLUME_ELSEWHERE, volume.getName(), advice));
+            var advice = VolumeAdvice.of(cluster.state(), volume.build()).orElseThrow();
+            waitsWith(volume.getName(), advice.reason());
         }
 
         assertThat(checkedFixes())
                 .containsEntry("copied", "Check node3")
-                .containsEntry("saved", "Restore…")
-                .containsEntry("lost", "Start without its data…");
+                .containsEntry("saved", Fix.ADD_NODE.label())
+                .containsEntry("lost", Fix.ADD_NODE.label());
         var promotion = StorageOperation.newBuilder().setId("op").setType(StorageOperation.Type.PROMOTE);
         promotion.addVolumesBuilder().setId("copied").setName("copied");
         cluster.put(promotion.build());

@@ -30,7 +30,8 @@ public record VolumeWay(VolumeAdvice.Way way, String text, String node, boolean 
         boolean same = VolumeAdvice.rejoined(state, volume).equals(Optional.of(way.nodeId()));
         var fix = switch (way.action()) {
             // No button repairs a host, but this one keeps a way that loses data from being the first.
-            case REPAIR -> Fix.link("Check " + node, "/nodes/" + way.nodeId());
+            case REPAIR ->
+                state.node(way.nodeId()).isEmpty() ? Fix.ADD_NODE : Fix.link("Check " + node, "/nodes/" + way.nodeId());
             case MOVE -> Fix.onVolume("Move the volume…", volume, "move");
             case ADOPT ->
                 Fix.onVolume(
