@@ -156,14 +156,11 @@ public final class Containers {
         return users;
     }
 
-    /** The volumes as users see them. */
     public NodeVolumes volumes() {
         return new NodeVolumes(
                 node.volumes(),
                 this::volumeUsers,
-                (id, name) -> controllers.get().tasks().stream()
-                        .anyMatch(task -> task.id().equals(id)
-                                && task.task().getLeftVolumesList().contains(name)));
+                (id, name) -> controllers.get().hasLeft(id, name));
     }
 
     /** All containers, newest first. */

@@ -199,6 +199,13 @@ public final class TaskControllers implements AutoCloseable {
         return users;
     }
 
+    /** Whether the task has ended, and its slot has the volume's data on another node now. */
+    public boolean hasLeft(String taskId, String volume) {
+        return tasks().stream()
+                .anyMatch(task -> task.id().equals(taskId)
+                        && task.task().getLeftVolumesList().contains(volume));
+    }
+
     /** Every task's own status, by task id. */
     public Map<String, TaskStatus> statuses() {
         var statuses = new TreeMap<String, TaskStatus>();
