@@ -298,7 +298,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     public NodeVolumes volumes() {
-        return containers.volumes();
+        return new NodeVolumes(services.volumes(), containers::volumeUsers, containers::hasLeft);
     }
 
     /** The Docker that runs beside this node, if there is one. */

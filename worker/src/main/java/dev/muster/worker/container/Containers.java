@@ -23,7 +23,6 @@ import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskNames;
-import dev.muster.worker.volume.NodeVolumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,11 +155,9 @@ public final class Containers {
         return users;
     }
 
-    public NodeVolumes volumes() {
-        return new NodeVolumes(
-                node.volumes(),
-                this::volumeUsers,
-                (id, name) -> controllers.get().hasLeft(id, name));
+    /** See {@link TaskControllers#hasLeft}. */
+    public boolean hasLeft(String taskId, String volume) {
+        return controllers.get().hasLeft(taskId, volume);
     }
 
     /** All containers, newest first. */
