@@ -1,10 +1,12 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ public final class LeavingNode {
         var id = node.getId();
         var names = new TreeSet<>(node.getDescription().getVolumesList());
         names.addAll(state.volumeIndex().reportedBy(id).keySet());
-        names.removeIf(name -> !state.nodesWithVolume(name).contains(id));
+        names.removeIf(name -> !state.nodesWithVolume(name).contains(id) || hasHomeElsewhere(state, name, id));
         state.volumeIndex().homedOn(id).values().forEach(volume -> names.add(volume.getName()));
         var uses = VolumeGroup.uses(state);
         var outcomes = new EnumMap<Outcome, List<String>>(Outcome.class);
@@ -62,6 +64,17 @@ public final class LeavingNode {
             }
         });
         return warnings.build();
+    }
+
+    /** Whether the node has only an earlier state of data that has another home, as after its host has joined again. */
+    private static boolean hasHomeElsewhere(ClusterState state, String name, String nodeId) {
+        var volume = state.volumes().get(name);
+        var found = state.volumeIndex().reported(name, nodeId);
+        return volume != null
+                && !volume.getHome().equals(nodeId)
+                && !volume.getDivergedOn().equals(nodeId)
+                && VolumeState.of(state, volume).isReadable()
+                && DataCheck.of(volume.getVersion(), found) == DataCheck.OLDER;
     }
 
     private static Outcome outcome(ClusterState state, String nodeId, String name, VolumeGroup.Use use) {
