@@ -19,6 +19,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
+import dev.muster.worker.volume.NodeVolumes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -138,7 +139,7 @@ class VolumeGenerationsTest {
     @Test
     void anEndedTaskKeepsItsVolumeUntilItsSlotHasTheDataElsewhere() {
         var ended = Task.newBuilder().setDesiredState(TaskState.TASK_SHUTDOWN);
-        var volumes = home.containers.volumes();
+        var volumes = new NodeVolumes(home.tasks.volumes, home.containers::volumeUsers, home.containers::hasLeft);
         assign(ended);
         assertThatThrownBy(() -> volumes.remove("db", false)).hasMessageContaining("volume is in use");
 
