@@ -13,6 +13,7 @@ import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.node.backup.ResticRepositories;
 import dev.muster.worker.backup.Restic;
+import dev.muster.worker.backup.Snapshot;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.Volume;
@@ -79,7 +80,7 @@ class ReleasedBackupsTest {
         restic.restore(Restic.newest(snapshots, Instant.MAX, "shop_data"), volumes.resolve("shop_data"), true);
 
         assertThat(snapshots)
-                .extracting(Restic.Snapshot::id, Restic.Snapshot::series, Restic.Snapshot::node)
+                .extracting(Snapshot::id, Snapshot::series, Snapshot::node)
                 .containsExactly(tuple(shop.snapshot(), "shop_data", "node-2"));
         assertThat(volumes.resolve("shop_data/_data/f")).hasBinaryContent("kept\n".getBytes(UTF_8));
         assertThat(LocalVolumes.open(volumes, release.sources().clock(), new HostEvents())

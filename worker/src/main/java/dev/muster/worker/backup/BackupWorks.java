@@ -14,7 +14,6 @@ import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SizeText;
 import dev.muster.rpc.Conversation;
-import dev.muster.worker.backup.Restic.Snapshot;
 import dev.muster.worker.storage.Disk;
 import dev.muster.worker.storage.NodeStorage;
 import dev.muster.worker.storage.StorageLayout;
@@ -46,6 +45,7 @@ public final class BackupWorks {
     /** Enough for the dump of a large database. */
     private static final Duration BEFORE_LIMIT = Duration.ofHours(1);
 
+    private static final int MAX_EARLIER = 10;
     private static final List<String> FILES = List.of(StorageLayout.CONTENT, StorageLayout.OPTIONS);
 
     /** As {@link dev.muster.worker.storage.Clones#make}. */
@@ -117,7 +117,10 @@ public final class BackupWorks {
         }
         var restic = repositories.apply(work.getBackup().getRepository());
         // No container is disturbed for a target that is away.
-        restic.open();
+        var existing = restic.openAndList();
+        for (var volume : work.getVolumesList()) {
+            report.addAllEarlier(earlier(existing, volume));
+        }
         for (var command : work.getBackup().getBeforeList()) {
             before.run(command);
         }
@@ -132,7 +135,7 @@ public final class BackupWorks {
                         volume.getLive() ? clock.instant() : clonedAt,
                         volume.getSeries(),
                         generations.hostname(),
-                        report.getVersionsOrThrow(volume.getName()).getId());
+                        report.getVersionsOrThrow(volume.getName()));
                 var made = restic.backup(directory, FILES, wanted, false).toBuilder();
                 report.putBackups(
                         volume.getSeries(),
@@ -144,6 +147,17 @@ public final class BackupWorks {
                 FileTrees.delete(clone);
             }
         }
+    }
+
+    /** Restored managers do not know these. The very last ones may be of attempts whose report was lost. */
+    private static List<VolumeBackup> earlier(List<Snapshot> existing, WorkVolume volume) {
+        return existing.reversed().stream()
+                .filter(one -> one.series().equals(volume.getSeries())
+                        && one.version().getGeneration() > 0
+                        && one.dataId().equals(volume.getExpected().getId()))
+                .limit(MAX_EARLIER)
+                .map(one -> one.toBackup().setVersion(one.version()).build())
+                .toList();
     }
 
     /** A full or read-only disk needs its backup most. That then has the generation of the one before. */
@@ -180,14 +194,7 @@ public final class BackupWorks {
             long bytes = restic.bytes(snapshot);
             needed += bytes;
             chosen.put(volume.getName(), snapshot);
-            backups.put(
-                    volume.getSeries(),
-                    VolumeBackup.newBuilder()
-                            .setSnapshot(snapshot.id())
-                            .setAt(Timestamps.of(snapshot.at()))
-                            .setNode(snapshot.node())
-                            .setBytes(bytes)
-                            .build());
+            backups.put(volume.getSeries(), snapshot.toBackup().setBytes(bytes).build());
         }
         var incoming = layout.incoming(work.getOperationId());
         FileTrees.delete(incoming);

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -43,7 +42,7 @@ public final class Restic {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
     private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
-    private static final String DATA_TAG = "data:";
+
     private static final int FULL_ID_LENGTH = 64;
 
     /** restic keeps up to six packs of 16 MiB in temporary files. */
@@ -73,19 +72,6 @@ public final class Restic {
         NOTHING,
         OPENED,
         WRONG_PASSWORD
-    }
-
-    /**
-     * A backup in the repository.
-     *
-     * @param series restic's host name
-     * @param node the hostname of the node that made it
-     * @param dataId that of the volume; empty in other backups, and in those from before 0.3.0
-     */
-    public record Snapshot(String id, Instant at, String series, String node, String dataId) {
-        public Snapshot(String id, Instant at, String series, String node) {
-            this(id, at, series, node, "");
-        }
     }
 
     private final Repository repository;
@@ -146,23 +132,23 @@ public final class Restic {
 
     /** All snapshots, oldest first. */
     public List<Snapshot> snapshots() throws InterruptedException {
-        var snapshots = new ArrayList<Snapshot>();
-        for (var one : json(List.of("snapshots", "--json", "--no-lock"))) {
-            snapshots.add(new Snapshot(
-                    one.path("id").asText(),
-                    OffsetDateTime.parse(one.path("time").asText()).toInstant(),
-                    one.path("hostname").asText(),
-                    one.path("tags").path(0).asText(""),
-                    one.path("tags")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .filter(tag -> tag.startsWith(DATA_TAG))
-                            .map(tag -> tag.substring(DATA_TAG.length()))
-                            .findFirst()
-                            .orElse("")));
-        }
-        snapshots.sort(Comparator.comparing(Snapshot::at));
-        return snapshots;
+        return snapshots(patience.transfer());
+    }
+
+    /** The same, but fails as soon as {@link #open} does. */
+    List<Snapshot> openAndList() throws InterruptedException {
+        Tool.RESTIC.require(SearchPath.ofProcess());
+        return snapshots(patience.contact());
+    }
+
+    private List<Snapshot> snapshots(Limits limits) throws InterruptedException {
+        var last = new AtomicReference<>("");
+        check(once(List.of("snapshots", "--json", "--no-lock"), cache, limits, last::set), "snapshots");
+        return parse(Objects.requireNonNull(last.get()))
+                .valueStream()
+                .map(Snapshot::of)
+                .sorted(Comparator.comparing(Snapshot::at))
+                .toList();
     }
 
     /**
@@ -198,7 +184,7 @@ public final class Restic {
                 "--json",
                 immutable ? "--ignore-inode" : "--force",
                 "--host=" + wanted.series(),
-                "--tag=" + wanted.node() + (wanted.dataId().isEmpty() ? "" : "," + DATA_TAG + wanted.dataId()),
+                "--tag=" + wanted.tags(),
                 "--time=" + TIME.format(at)));
         arguments.addAll(files);
         var last = new AtomicReference<>("{}");
@@ -265,7 +251,7 @@ public final class Restic {
     void forget(List<String> series, List<String> dataIds, Map<String, Integer> keep) throws InterruptedException {
         var arguments = new ArrayList<>(List.of("forget", "--group-by=host"));
         series.forEach(one -> arguments.add("--host=" + one));
-        dataIds.forEach(id -> arguments.add("--tag=" + DATA_TAG + id));
+        dataIds.forEach(id -> arguments.add("--tag=" + Snapshot.DATA_TAG + id));
         keep.forEach((period, count) -> arguments.add("--keep-" + period + "=" + Integer.toUnsignedString(count)));
         run(arguments);
     }

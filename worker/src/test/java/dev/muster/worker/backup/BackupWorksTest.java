@@ -150,9 +150,7 @@ class BackupWorksTest {
 
         assertThat(lab.prune(volume("db").putKeep("last", 1), volume("all")).getForgottenList())
                 .containsExactly(first);
-        assertThat(lab.restic().snapshots())
-                .extracting(Restic.Snapshot::series)
-                .containsExactlyInAnyOrder("db", "all", "all");
+        assertThat(lab.restic().snapshots()).extracting(Snapshot::series).containsExactlyInAnyOrder("db", "all", "all");
     }
 
     @Test
@@ -321,7 +319,17 @@ class BackupWorksTest {
 
         assertThatThrownBy(() -> lab.backup(volume("db").setExpected(saved).setGeneration(9)))
                 .hasMessage("volume db has outdated data on node-1");
-        assertThat(lab.restic().snapshots()).map(Restic.Snapshot::dataId).containsExactly(saved.getId());
+        assertThat(lab.restic().snapshots()).map(Snapshot::dataId).containsExactly(saved.getId());
+    }
+
+    @Test
+    void aBackupNamesTheEarlierOnesOfItsData() throws Exception {
+        lab.write("db", "new");
+        var first = lab.backup(volume("db").setGeneration(7)).getVersionsOrThrow("db");
+
+        var second = lab.backup(volume("db").setExpected(first).setGeneration(9));
+
+        assertThat(second.getEarlierList()).map(VolumeBackup::getVersion).containsExactly(first);
     }
 
     static boolean hasRestic() {

@@ -8,6 +8,7 @@ import dev.muster.host.FileTrees;
 import dev.muster.host.SizeText;
 import dev.muster.manager.assembly.recovery.SavedStates;
 import dev.muster.worker.backup.Restic;
+import dev.muster.worker.backup.Snapshot;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
@@ -41,7 +42,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
     /** As many as fit on a command line. For more, the whole snapshot is fetched. */
     private static final int MAX_NAMED = 1000;
 
-    static boolean isOfImages(Restic.Snapshot snapshot) {
+    static boolean isOfImages(Snapshot snapshot) {
         return snapshot.series().startsWith(SERIES);
     }
 
@@ -65,7 +66,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
                 }
             }
             if (!saved.isEmpty()) {
-                restic.backup(staging, List.of("."), new Restic.Snapshot("", at, SERIES + clusterId, manager), true);
+                restic.backup(staging, List.of("."), new Snapshot("", at, SERIES + clusterId, manager), true);
             }
         } finally {
             FileTrees.delete(staging(directory));
@@ -78,7 +79,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
         var all = restic.snapshots();
         var kept = all.stream()
                 .filter(one -> one.series().equals(clusterId))
-                .map(Restic.Snapshot::at)
+                .map(Snapshot::at)
                 .collect(Collectors.toSet());
         restic.forget(all.stream()
                 .filter(one -> one.series().equals(SERIES + clusterId) && !kept.contains(one.at()))
@@ -109,8 +110,7 @@ record ImageBackups(Restic restic, Path directory, String clusterId) {
         return incomplete(images, stored);
     }
 
-    private void fetch(Restic.Snapshot snapshot, List<Blob> blobs, BlobStore store)
-            throws InterruptedException, IOException {
+    private void fetch(Snapshot snapshot, List<Blob> blobs, BlobStore store) throws InterruptedException, IOException {
         try {
             var staging = emptyStaging();
             // One blob at a time is there twice.

@@ -14,6 +14,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ImageHealth;
 import dev.muster.worker.backup.Restic;
+import dev.muster.worker.backup.Snapshot;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -75,7 +76,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
             restic.backup(
                     file.resolveSibling("."),
                     List.of(file.getFileName().toString()),
-                    new Restic.Snapshot("", at, clusterId, manager),
+                    new Snapshot("", at, clusterId, manager),
                     false);
             var problem = sendImages(new ImageBackups(restic, store(), clusterId), state, manager, at);
             if (prune) {

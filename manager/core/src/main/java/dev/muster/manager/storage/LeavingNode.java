@@ -3,6 +3,7 @@ package dev.muster.manager.storage;
 import dev.muster.api.DataCheck;
 import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -72,7 +73,7 @@ public final class LeavingNode {
         var found = state.volumeIndex().reported(name, nodeId);
         return volume != null
                 && !volume.getHome().equals(nodeId)
-                && !volume.getDivergedOn().equals(nodeId)
+                && !DivergedCopies.areOn(state, volume, nodeId)
                 && VolumeState.of(state, volume).isReadable()
                 && DataCheck.of(volume.getVersion(), found) == DataCheck.OLDER;
     }

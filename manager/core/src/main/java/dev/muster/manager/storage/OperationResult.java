@@ -11,11 +11,13 @@ import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeOrBuilder;
 import dev.muster.api.WorkVolume;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -176,7 +178,10 @@ record OperationResult(
             volume.setVersion(version(volume));
         }
         if (operation.getType() == StorageOperation.Type.MOVE) {
-            volume.setDivergedOn(before.getDivergedOn());
+            volume.addAllSkipped(before.getSkippedList());
+            if (before.hasDivergence()) {
+                volume.setDivergence(before.getDivergence());
+            }
         }
         if (DataGenerations.isFromLaterState(before, before.getVersion())) {
             DataGenerations.confirm(volume, before.getVersion());
@@ -210,23 +215,28 @@ record OperationResult(
             return;
         }
         DataGenerations.confirm(volume, version(volume));
-        volume.clearBackupFailure()
-                .clearBackupDueAt()
-                .addBackups(report.getBackupsOrThrow(volume.getId()).toBuilder()
-                        .setVersion(version(volume))
-                        .setNode(volume.getHomeName())
-                        .setRepository(state.cluster()
-                                .orElseThrow()
-                                .getBackupTarget()
-                                .getVolumes()
-                                .getAddress()));
-        if (volume.getBackupsCount() > MAX_BACKUPS) {
-            volume.removeBackups(0);
+        for (var earlier : report.getEarlierList()) {
+            if (DivergedCopies.notice(volume, earlier)) {
+                list(volume, earlier.toBuilder());
+            }
         }
+        list(
+                volume.clearBackupFailure().clearBackupDueAt(),
+                report.getBackupsOrThrow(volume.getId()).toBuilder()
+                        .setVersion(version(volume))
+                        .setNode(volume.getHomeName()));
         var schedule = volume.getPolicy().getSchedule();
         if (!schedule.isEmpty()) {
             volume.setBackupDueAt(
                     Timestamps.of(Schedule.parse(schedule).next(Timestamps.instant(operation.getStepAt()))));
+        }
+    }
+
+    private void list(Volume.Builder volume, VolumeBackup.Builder backup) {
+        volume.addBackups(backup.setRepository(
+                state.cluster().orElseThrow().getBackupTarget().getVolumes().getAddress()));
+        if (volume.getBackupsCount() > MAX_BACKUPS) {
+            volume.removeBackups(0);
         }
     }
 

@@ -5,7 +5,6 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Reason.Code;
@@ -23,17 +22,13 @@ import dev.muster.api.VolumeBackup;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.NewestCopy;
-import dev.muster.manager.service.volume.VolumeRecords;
-import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Takes one operation to its next step, in one change set. A volume's home changes only when a copy is
@@ -45,6 +40,7 @@ public final class OperationStep {
     private final StorageOperation operation;
     private final ChangeSetBuilder changes;
     private final OperationResult result;
+    private final OperationObstacles obstacles;
     private final Timestamp now;
 
     public OperationStep(
@@ -53,6 +49,7 @@ public final class OperationStep {
         this.operation = operation;
         this.changes = changes;
         this.result = new OperationResult(state, operation, changes, random);
+        this.obstacles = new OperationObstacles(state, operation);
         this.now = Timestamps.of(changes.at());
     }
 
@@ -70,7 +67,7 @@ public final class OperationStep {
     /** Takes the next step. The operation does not begin while it has to wait for the {@code awaited} one. */
     public void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
-        var obstacle = obstacle();
+        var obstacle = obstacles.failure();
         if (operation.getType() == StorageOperation.Type.STANDBY && isOvertaken()) {
             result.abandonStandby();
             changes.delete(operation);
@@ -80,13 +77,17 @@ public final class OperationStep {
             workDone(report);
         } else if (obstacle.isPresent()) {
             fail(obstacle.get());
+        } else if (operation.getType() == StorageOperation.Type.RETIRE) {
+            if (operation.getStep() == Step.WAITING && !obstacles.keepsCopies()) {
+                step(operation.toBuilder(), Step.COPYING);
+            }
         } else if (operation.getStep() == Step.WAITING) {
             awaited.map(other -> Operations.title(state, other))
-                    .or(this::runningPreStart)
-                    .or(this::missingReport)
+                    .or(obstacles::runningPreStart)
+                    .or(obstacles::missingReport)
                     .ifPresentOrElse(this::await, () -> prepare(ordered(operation.toBuilder(), false)));
         } else if (operation.getStep() == Step.STOPPING) {
-            runningPreStart().ifPresentOrElse(this::await, this::stopTasks);
+            obstacles.runningPreStart().ifPresentOrElse(this::await, this::stopTasks);
         } else if (operation.getStep() == Step.STARTING) {
             awaitTasks();
         }
@@ -98,69 +99,6 @@ public final class OperationStep {
                 .anyMatch(volume -> !volume.getHeldBy().isEmpty()
                         || !volume.getHome().equals(operation.getFrom())
                         || !result.isAsOrdered(volume));
-    }
-
-    private Optional<Explained> obstacle() {
-        var type = operation.getType();
-        if (operation.getStep() == Step.STARTING || irreversible(operation)) {
-            return obstacle(operation.getTo())
-                    .filter(_ -> operation.getStep() == Step.STARTING
-                            || state.node(operation.getTo()).isEmpty());
-        }
-        if (Set.of(StorageOperation.Type.BACKUP, StorageOperation.Type.RESTORE, StorageOperation.Type.PRUNE)
-                        .contains(type)
-                && !state.cluster().orElseThrow().hasBackupTarget()) {
-            return Optional.of(Explained.of(Code.OTHER, "the backup target was removed"));
-        }
-        boolean readsHome = Set.of(
-                        StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
-                .contains(type);
-        for (var volume : Operations.records(state, operation)) {
-            var obstacle = obstacle(volume, readsHome);
-            if (obstacle.isPresent()) {
-                return obstacle;
-            }
-        }
-        return Stream.of(readsHome ? operation.getFrom() : "", operation.getTo())
-                .filter(id -> !id.isEmpty())
-                .flatMap(id -> obstacle(id).stream())
-                .findFirst();
-    }
-
-    private Optional<Explained> obstacle(Volume volume, boolean readsHome) {
-        var found = VolumeState.of(state, volume);
-        if (readsHome && found instanceof VolumeState.Wrong(var check, var reported)) {
-            return Optional.of(Explained.of(
-                    Code.WRONG_DATA,
-                    volume.getName(),
-                    "volume " + volume.getName() + " "
-                            + check.text(volume.getHomeName(), volume.getVersion(), reported)));
-        }
-        if (operation.getHomeLost()
-                && operation.getStep() != Step.SWITCHING
-                && found.isReadable()
-                && !found.isUnusable()) {
-            return Optional.of(Explained.of(
-                    Code.OTHER,
-                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
-        }
-        if (StorageOperations.switches(operation) && DataGenerations.isFromLaterState(volume, volume.getVersion())) {
-            return Optional.of(Explained.of(
-                    Code.OTHER,
-                    "volume " + volume.getName()
-                            + " has newer data than the managers knew of, so nothing was replaced"));
-        }
-        return Optional.empty();
-    }
-
-    /** The title of a report that could show that the records are out of date. */
-    private Optional<String> missingReport() {
-        for (var volume : Operations.records(state, operation)) {
-            if (VolumeState.of(state, volume) instanceof VolumeState.Unconfirmed(var nodeId)) {
-                return Optional.of("list of volumes of " + NodeName.of(state, nodeId));
-            }
-        }
-        return Optional.empty();
     }
 
     /** Adds what the nodes must find, and the generations that they store. An operation that switches gets those when it holds. */
@@ -187,26 +125,6 @@ public final class OperationStep {
             }
         }
         return next;
-    }
-
-    private Optional<Explained> obstacle(String nodeId) {
-        var code = NodeEligibility.unreachable(state.node(nodeId)) ? Code.NODE_DOWN : Code.NODES_UNSUITABLE;
-        return Operations.obstacle(state, nodeId).map(text -> Explained.of(code, nodeId, text));
-    }
-
-    /** The title of a step that uses the volumes. It is never interrupted, so the other tasks serve until it has ended. */
-    private Optional<String> runningPreStart() {
-        if (!StorageOperations.switches(operation) || NodeEligibility.unreachable(state.node(operation.getFrom()))) {
-            return Optional.empty();
-        }
-        // Without its data a step cannot start, so each would wait for the other.
-        boolean stuck = state.volumeIndex().homedOn(operation.getFrom()).values().stream()
-                .anyMatch(volume -> VolumeState.of(state, volume).isUnusable());
-        return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
-                .filter(Hooks::isPreStart)
-                .filter(task -> !stuck || TaskStates.reached(task, TaskState.TASK_STARTING))
-                .findFirst()
-                .map(task -> "pre_start step of " + task.getServiceName());
     }
 
     private void await(String title) {
@@ -304,7 +222,7 @@ public final class OperationStep {
                         .min(Comparator.comparing(Timestamps::instant))
                         .ifPresent(next::setDataAt);
             }
-            obstacle().ifPresentOrElse(this::fail, () -> prepare(next));
+            obstacles.failure().ifPresentOrElse(this::fail, () -> prepare(next));
             return;
         }
         result.succeeded();

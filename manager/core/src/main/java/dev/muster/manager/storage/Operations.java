@@ -102,11 +102,12 @@ public final class Operations {
             ChangeSetBuilder changes,
             RandomGenerator random) {
         if (state.node(nodeId).isPresent()) {
+            boolean unheard = OperationObstacles.mayHaveNews(state, nodeId);
             changes.create(of(StorageOperation.Type.RETIRE, List.of(), random, changes.at())
                     .addAllVolumes(volumes)
                     .setTo(nodeId)
                     .setRetire(work)
-                    .setStep(StorageOperation.Step.COPYING)
+                    .setStep(unheard ? StorageOperation.Step.WAITING : StorageOperation.Step.COPYING)
                     .build());
         }
     }

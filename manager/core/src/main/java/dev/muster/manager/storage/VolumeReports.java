@@ -12,12 +12,14 @@ import dev.muster.api.VolumeReport;
 import dev.muster.api.container.MountRules;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +30,7 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
     /** Of one name, with all its copies. */
     private static final int MAX_BYTES = 64 * 1024;
 
+    private static final int MAX_ASIDE = 200;
     private static final int MAX_ERROR = 300;
 
     /** For a node that registers: if it has been away, it may have another disk now. */
@@ -72,11 +75,10 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
         // Cut lists leave names behind, so there is room for more than one list.
         int room = 2 * DataCheck.MAX_LISTED - known.size();
         for (var volume : report.getVolumesList()) {
-            boolean valid = volume.getSerializedSize() <= MAX_BYTES
-                    && MountRules.problemOfVolume(volume.getName(), "", Map.of())
-                            .isEmpty();
+            boolean valid =
+                    MountRules.problemOfVolume(volume.getName(), "", Map.of()).isEmpty();
             if (valid && (known.containsKey(volume.getName()) || room-- > 0)) {
-                found.put(volume.getName(), volume);
+                found.put(volume.getName(), bounded(volume));
             }
         }
         var changeSets = new ArrayList<ChangeSet>();
@@ -98,6 +100,19 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
         return changeSets;
     }
 
+    /** Keeps the copies that were set aside last: their directories begin with the time. */
+    private static ReportedVolume bounded(ReportedVolume volume) {
+        var bounded = volume.toBuilder();
+        volume.getAsideMap().keySet().stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(MAX_ASIDE)
+                .forEach(bounded::removeAside);
+        if (bounded.build().getSerializedSize() > MAX_BYTES) {
+            bounded.clear().setContent(ReportedVolume.Content.UNREADABLE).setError("its description is too large");
+        }
+        return bounded.build();
+    }
+
     /** Whether the node has something new. */
     private boolean store(ReportedVolume.Builder volume, ChangeSetBuilder changes) {
         var before = state.volumeIndex().reportedBy(nodeId).get(volume.getName());
@@ -116,20 +131,17 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
         return !changes.isEmpty();
     }
 
-    /** The home never goes back behind what it has reported. After a restore of the managers, the disks also know of copies and moves that the record lacks. */
+    /**
+     * The home never goes back behind what it has reported. After a restore of the managers, the disks also know of copies and
+     * moves that the record lacks.
+     */
     private void learn(ReportedVolume found, ChangeSetBuilder changes) {
         var volume = state.volumes().get(found.getName());
         if (volume == null || VolumeRecords.hasOwn(state, found.getName(), nodeId)) {
             return;
         }
         var next = volume.toBuilder();
-        if (volume.getHome().equals(nodeId)
-                && !volume.hasVersion()
-                && volume.getHeldBy().isEmpty()
-                && found.hasVersion()) {
-            // Also during its first copy, which may take hours.
-            DataGenerations.issue(state, next.setVersion(found.getVersion()), now);
-        } else if (volume.getHome().equals(nodeId) || DataGenerations.isFromLaterState(volume, found.getVersion())) {
+        if (volume.getHome().equals(nodeId) || DataGenerations.isFromLaterState(volume, found.getVersion())) {
             DataGenerations.confirm(next, found.getVersion());
         }
         CopyList.newestStandby(found, volume.getVersion().getId())
@@ -142,15 +154,8 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
                 DataGenerations.confirm(next.clearImplicit(), copy.getVersion());
             }
         }
-        var overtaken = CopyList.newestStandby(found, volume.getVersion().getId())
-                .filter(copy -> DataGenerations.isOvertaken(volume, copy.getVersion()));
-        if (!volume.getHome().equals(nodeId)
-                && (overtaken.isPresent() || DataGenerations.isOvertaken(volume, found.getVersion()))) {
-            next.setDivergedOn(nodeId).clearImplicit();
-            overtaken
-                    .filter(_ -> !volume.hasStandby()
-                            || volume.getStandby().getNodeId().equals(nodeId))
-                    .ifPresent(copy -> next.setStandby(copy.toBuilder().setReplaced(true)));
+        if (!volume.getHome().equals(nodeId)) {
+            DivergedCopies.notice(next, found);
         }
         if (!next.build().equals(volume)) {
             changes.update(next.build());

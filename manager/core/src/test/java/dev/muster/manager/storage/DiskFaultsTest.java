@@ -4,11 +4,19 @@ import static dev.muster.manager.storage.SimulatedDisks.MEMBERS;
 import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.Reason;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.VolumeBackup;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -101,7 +109,42 @@ class DiskFaultsTest {
                 .setImage("migrate")
                 .addCommand("check");
         simulation.create(spec);
+        pass(5);
+        var step = simulation.tasks("db").stream()
+                .filter(Hooks::isPreStart)
+                .findFirst()
+                .orElseThrow();
+        reportWrongData(step);
+        simulation.run(Hooks.DEFAULT_TIMEOUT.multipliedBy(2));
+
+        assertThat(cluster.state().task(step.getId()).filter(TaskStates::stopRequested))
+                .isEmpty();
         assertRunsAfterAdvice(1);
+    }
+
+    private void reportWrongData(Task task) {
+        var waiting = task.toBuilder();
+        waiting.getStatusBuilder()
+                .setErr("volume shop_data is missing")
+                .getReasonBuilder()
+                .setCode(Reason.Code.WRONG_DATA)
+                .addSubjects(VOLUME);
+        simulation.replace(waiting.build());
+    }
+
+    @Test
+    void aServiceWaitsForItsDataWhateverEndedItsLastTask() {
+        faults.toggleMount(deploy(database("10s")));
+        pass(30);
+        reportWrongData(cluster.task("db"));
+        pass(60);
+
+        assertThat(Health.NONE
+                        .next(cluster.state(), UsageView.NOTHING, simulation.now())
+                        .problems())
+                .filteredOn(problem -> problem.getName().equals("db"))
+                .map(problem -> problem.getReason().getCode())
+                .containsExactly(Reason.Code.WRONG_DATA);
     }
 
     @Test
@@ -194,12 +237,7 @@ class DiskFaultsTest {
         makeAnew(home);
         var newer = disks.record().getVersion().getId();
         faults.restoreManagers(() -> pass(1));
-        assertThat(VolumeAdvice.of(cluster.state(), disks.record())
-                        .orElseThrow()
-                        .ways()
-                        .getFirst()
-                        .action())
-                .isEqualTo(VolumeAdvice.Action.ADOPT);
+        assertThat(advice().ways().getFirst().action()).isEqualTo(VolumeAdvice.Action.ADOPT);
         assertRunsAfterAdvice(1);
         assertThat(disks.record().getVersion().getId()).isEqualTo(newer);
     }
@@ -216,6 +254,72 @@ class DiskFaultsTest {
         pass(30);
         assertThat(target.disk.copies).containsKey(Place.of(VOLUME));
         assertRunsAfterAdvice(1);
+    }
+
+    @Test
+    void aNewerCopyStaysHoweverLateItsNodeReturnsToRestoredManagers() {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        faults.snapshot();
+        pass(40);
+        standby.disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        pass(1300);
+        var newer = Map.copyOf(standby.disk.copies);
+
+        standby.connect();
+        standby().disconnect();
+        pass(400);
+
+        assertThat(standby.disk.copies).isEqualTo(newer);
+        assertThat(advice().cause()).startsWith("lacks writes that " + standby.node + " has");
+        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
+                .setName(VOLUME)
+                .setNode(home.node)
+                .build());
+        assertThat(adoption.getWarnings(0)).endsWith("They may be deleted after a day");
+        pass(40);
+        assertThat(standby()).isSameAs(standby);
+        assertThat(standby.disk.copies.values()).containsAll(newer.values());
+    }
+
+    @Test
+    void restoredManagersFindALaterBackupWithTheirNextOne() {
+        var home = deploy(database("1h"));
+        faults.snapshot();
+        backUp();
+        var later = disks.record().getBackups(0);
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+
+        backUp();
+        backUp();
+
+        assertThat(disks.record().getBackupsList())
+                .hasSize(3)
+                .map(VolumeBackup::getSnapshot)
+                .startsWith(later.getSnapshot());
+        assertThat(advice().ways().getFirst().command())
+                .isEqualTo("muster volume restore shop_data --at " + StorageOperations.time(later.getAt())
+                        + " --as shop_data-saved");
+    }
+
+    @Test
+    void aFloodOfOldCopiesDoesNotHideAMissingVolume() {
+        var home = deploy(database("1h"));
+        var disk = new SimulatedDisk();
+        for (int i = 0; i < 4000; i++) {
+            disk.copies.put(new Place(VOLUME, Place.ASIDE + "1767225600-" + i), home.disk.copies.get(Place.of(VOLUME)));
+        }
+
+        home.boot(disk);
+
+        assertThat(advice().cause()).isEqualTo("is missing on " + home.node);
+    }
+
+    private VolumeAdvice advice() {
+        return VolumeAdvice.of(cluster.state(), disks.record()).orElseThrow();
     }
 
     private SimulatedHost deployMembers() {

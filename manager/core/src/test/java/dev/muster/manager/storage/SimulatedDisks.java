@@ -184,7 +184,7 @@ final class SimulatedDisks {
         hosts.forEach(host -> host.heard = false);
     }
 
-    /** Restored managers cannot know that a volume was deleted and made anew since.  */
+    /** Restored managers cannot know that a volume was deleted and made anew since. */
     private boolean isRecorded(Place place, Copy copy) {
         var volume = cluster.state().volumes().getOrDefault(place.volume(), Volume.getDefaultInstance());
         return !unordered.contains(copy)
@@ -195,7 +195,10 @@ final class SimulatedDisks {
         return promised.computeIfAbsent(volume, _ -> new BitSet());
     }
 
-    /** The writes of which there is a copy that the managers could know of. They never list the target, and of the nodes that have yet to report they wait only for the home and the standby node. */
+    /**
+     * The writes of which there is a copy that the managers could know of. They list the target only with a backup, and of the
+     * nodes that have yet to report they wait only for the home and the standby node.
+     */
     private BitSet known(boolean awaitsStandby, BiPredicate<Place, Copy> ofCopy) {
         return existing(at -> !unlisted.contains(at), host -> isKnown(host, awaitsStandby), ofCopy);
     }
@@ -243,9 +246,9 @@ final class SimulatedDisks {
 
     private void check() {
         if (restored.nodes().isEmpty()) {
-            assertThat(record().getDivergedOn())
+            assertThat(record().hasDivergence())
                     .as("only restored managers find diverged data")
-                    .isEmpty();
+                    .isFalse();
         }
         record().getBackupsList().forEach(backup -> unlisted.remove(Timestamps.instant(backup.getAt())));
         var state = cluster.state();
@@ -310,7 +313,13 @@ final class SimulatedDisks {
             kept.and(advised);
             known.or(kept);
             lacking.and(known);
-            requireNone(lacking, volume + " on " + host.node + " lacks");
+            // Diverged data is not passed over in silence: the status fails.
+            if (!cluster.state()
+                    .volumes()
+                    .getOrDefault(volume, Volume.getDefaultInstance())
+                    .hasDivergence()) {
+                requireNone(lacking, volume + " on " + host.node + " lacks");
+            }
         }
         host.disk.copies.put(Place.of(volume), copy.with(writes.size()));
         promised(volume).set(writes.size());

@@ -112,6 +112,9 @@ final class SimulatedWork {
     /** The clone needs a disk that takes writes. */
     private void backUp(WorkVolume volume) {
         var copy = advance(host, volume);
+        disks.backups
+                .descendingMap()
+                .forEach((at, earlier) -> report.addEarlier(backup(at).setVersion(earlier.version())));
         disks.backups.put(now, copy);
         disks.unlisted.add(now);
         report.putVersions(volume.getName(), copy.version());
@@ -132,12 +135,11 @@ final class SimulatedWork {
     }
 
     private void reportBackup(WorkVolume volume, Instant at) {
-        report.putBackups(
-                volume.getSeries(),
-                VolumeBackup.newBuilder()
-                        .setSnapshot(at.toString())
-                        .setAt(Timestamps.of(at))
-                        .build());
+        report.putBackups(volume.getSeries(), backup(at).build());
+    }
+
+    private static VolumeBackup.Builder backup(Instant at) {
+        return VolumeBackup.newBuilder().setSnapshot(at.toString()).setAt(Timestamps.of(at));
     }
 
     private void receive() {

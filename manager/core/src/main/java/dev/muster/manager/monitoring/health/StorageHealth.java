@@ -61,7 +61,7 @@ public final class StorageHealth {
             return Optional.of(leftBehind(state, volume));
         }
         var found = VolumeState.of(state, volume);
-        if ((!found.isUnusable() && volume.getDivergedOn().isEmpty()) || found instanceof VolumeState.Lost) {
+        if ((!found.isUnusable() && !volume.hasDivergence()) || found instanceof VolumeState.Lost) {
             return Optional.empty();
         }
         var services = SlotVolumes.services(state, volume);

@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 
 /** Names the generations of a volume's data. Pure. */
 public final class DataGenerations {
-    /** A node with diverged data is noticed if it reports within this many copies. */
-    private static final int MAX_ORDERS = 64;
-
     private DataGenerations() {}
 
     /** The generation for an order, above all that are known. The record remembers it. */
@@ -29,11 +26,8 @@ public final class DataGenerations {
                 .mapToLong(DataVersion::getGeneration)
                 .reduce(volume.getIssued(), Math::max);
         long next = Math.max(known + 1, now.toEpochMilli());
+        DivergedCopies.noteSkipped(state, volume, next);
         volume.setIssued(next + DataCheck.GENERATIONS_PER_ORDER);
-        var orders = volume.getOrdersList().stream()
-                .skip(Math.max(0, volume.getOrdersCount() + 1 - MAX_ORDERS))
-                .toList();
-        volume.clearOrders().addAllOrders(orders).addOrders(next);
         return next;
     }
 
@@ -46,22 +40,10 @@ public final class DataGenerations {
     public static void confirm(Volume.Builder volume, DataVersion version) {
         if (volume.hasVersion() && DataCheck.of(volume.getVersion(), version) == DataCheck.OK) {
             if (isFromLaterState(volume, version)) {
-                volume.clearOrders().addOrders(version.getGeneration());
+                volume.clearSkipped();
             }
             volume.setVersion(version);
         }
-    }
-
-    /** Whether other managers have named this generation, and these have since named higher ones for older data. */
-    public static boolean isOvertaken(Volume volume, DataVersion version) {
-        long generation = version.getGeneration();
-        return volume.getVersion().getId().equals(version.getId())
-                && volume.getOrdersCount() > 0
-                && generation > volume.getOrders(0)
-                && generation <= volume.getIssued()
-                && volume.getOrdersList().stream()
-                        .noneMatch(
-                                order -> generation >= order && generation <= order + DataCheck.GENERATIONS_PER_ORDER);
     }
 
     /** Whether other managers have named this generation of the volume's data, in a state that was lost. */

@@ -89,7 +89,7 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             case VolumeState.Wrong(var check, var found) -> Optional.of(new Ways(state, volume).wrong(check, found));
             case VolumeState.ReadOnly _ -> Optional.of(new Ways(state, volume).readOnly());
             case VolumeState.Available _, VolumeState.Unconfirmed _ ->
-                volume.getDivergedOn().isEmpty() ? Optional.empty() : Optional.of(new Ways(state, volume).diverged());
+                volume.hasDivergence() ? Optional.of(new Ways(state, volume).diverged()) : Optional.empty();
             case VolumeState.Deleted _ -> Optional.empty();
         };
     }
@@ -236,19 +236,34 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
 
         /** Each side has writes that the other lacks, so no command is safe. */
         VolumeAdvice diverged() {
-            var other = volume.getDivergedOn();
-            repair(
-                    other,
-                    "first save what you need from the directory of volumes on " + host(other) + ", with its .storage");
+            var other = volume.getDivergence();
+            var restore = "restore " + volume.getName()
+                    + (VolumeRecords.isSingle(volume) ? "" : " --node " + reference(volume.getHome())) + " --at "
+                    + StorageOperations.time(other.getBackupAt());
+            if (other.hasBackupAt()) {
+                add(
+                        Action.RESTORE,
+                        volume.getHome(),
+                        "first save that backup as a new volume",
+                        restore + " --as " + volume.getName() + "-saved");
+            } else {
+                repair(
+                        other.getNodeId(),
+                        "first save what you need from the directory of volumes on " + host(other.getNodeId())
+                                + ", with its .storage");
+            }
             adopt(volume.getHome(), "then go on with what " + home + " has");
-            if (volume.getStandby().getReplaced()) {
+            if (other.hasBackupAt()) {
+                add(Action.RESTORE, volume.getHome(), "or use that backup", restore);
+            } else if (volume.getStandby().getReplaced()) {
                 add(
                         Action.FORCE_PROMOTE,
-                        other,
+                        volume.getStandby().getNodeId(),
                         "or use " + CopyList.text(state, volume.getStandby()),
                         "promote --force " + volume.getName());
             }
-            return advice("lacks writes that " + host(other) + " has, from before the managers were restored");
+            return advice("lacks writes that " + DivergedCopies.text(state, volume)
+                    + " has, from before the managers were restored");
         }
 
         VolumeAdvice readOnly() {

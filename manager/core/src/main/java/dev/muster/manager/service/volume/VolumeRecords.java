@@ -60,8 +60,8 @@ public final class VolumeRecords {
                 .setHomedAt(Timestamps.of(now))
                 .setGeneration(volume.getGeneration() + 1)
                 .clearVersion()
-                .clearOrders()
-                .clearDivergedOn();
+                .clearSkipped()
+                .clearDivergence();
         return identified(state, volume, now);
     }
 
@@ -70,6 +70,7 @@ public final class VolumeRecords {
         var found = state.volumeIndex().reported(volume.getName(), volume.getHome());
         if (found.hasVersion()) {
             DataGenerations.issue(state, volume.setVersion(found.getVersion()), now);
+            volume.clearSkipped();
         }
         return volume;
     }
@@ -81,8 +82,8 @@ public final class VolumeRecords {
                 .clearVersion()
                 .clearOwners()
                 .clearLeftBy()
-                .clearOrders()
-                .clearDivergedOn()
+                .clearSkipped()
+                .clearDivergence()
                 .clearStandbyFailure();
     }
 

@@ -280,7 +280,7 @@ final class DuePass {
                 && reached(Timestamps.instant(volume.getStandby().getUnwantedSince())
                         .plus(STANDBY_AWAITED));
         if ((deleted || unwanted)
-                && volume.getDivergedOn().isEmpty()
+                && !volume.hasDivergence()
                 && active.stream()
                         .filter(StorageOperations::switches)
                         .flatMap(Operations::volumeIds)
@@ -331,10 +331,12 @@ final class DuePass {
                         List.of()));
     }
 
-    /** For a day after a restore or a promotion all backups stay: they may have newer data than those that follow. */
+    /** While data has diverged, and for a day after a restore or a promotion, all backups stay:  they may have writes that later ones lack. */
     private Volume forPruning(Volume volume) {
         boolean recent = volume.getGeneration() > 1
                 && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
-        return recent ? volume.toBuilder().clearPolicy().build() : volume;
+        return recent || volume.hasDivergence()
+                ? volume.toBuilder().clearPolicy().build()
+                : volume;
     }
 }

@@ -84,7 +84,9 @@ final class OperationReconciler implements ControlLoop {
     private static Optional<StorageOperation> awaited(List<StorageOperation> active, int index) {
         var operation = active.get(index);
         return IntStream.range(0, operation.getStep() == StorageOperation.Step.WAITING ? active.size() : 0)
-                .filter(other -> other < index || active.get(other).getStep() != StorageOperation.Step.WAITING)
+                .filter(other -> other < index
+                        || active.get(other).getStep() != StorageOperation.Step.WAITING
+                        || active.get(other).getType() == StorageOperation.Type.RETIRE)
                 .mapToObj(active::get)
                 .filter(other -> other.getStep() != StorageOperation.Step.STARTING && waitsFor(operation, other))
                 .findFirst();

@@ -1,0 +1,134 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Explained;
+import dev.muster.api.Hooks;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperation.Step;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.DataGenerations;
+import dev.muster.manager.service.volume.DivergedCopies;
+import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Why an operation has to fail, or to wait. Pure. */
+record OperationObstacles(ClusterState state, StorageOperation operation) {
+    Optional<Explained> failure() {
+        var type = operation.getType();
+        if (operation.getStep() == Step.STARTING || OperationStep.irreversible(operation)) {
+            return obstacle(operation.getTo())
+                    .filter(_ -> operation.getStep() == Step.STARTING
+                            || state.node(operation.getTo()).isEmpty());
+        }
+        if (Set.of(StorageOperation.Type.BACKUP, StorageOperation.Type.RESTORE, StorageOperation.Type.PRUNE)
+                        .contains(type)
+                && !state.cluster().orElseThrow().hasBackupTarget()) {
+            return Optional.of(Explained.of(Code.OTHER, "the backup target was removed"));
+        }
+        boolean readsHome = Set.of(
+                        StorageOperation.Type.BACKUP, StorageOperation.Type.MOVE, StorageOperation.Type.STANDBY)
+                .contains(type);
+        for (var volume : Operations.records(state, operation)) {
+            var obstacle = obstacle(volume, readsHome);
+            if (obstacle.isPresent()) {
+                return obstacle;
+            }
+        }
+        return Stream.of(readsHome ? operation.getFrom() : "", operation.getTo())
+                .filter(id -> !id.isEmpty())
+                .flatMap(id -> obstacle(id).stream())
+                .findFirst();
+    }
+
+    private Optional<Explained> obstacle(Volume volume, boolean readsHome) {
+        var found = VolumeState.of(state, volume);
+        if (readsHome && found instanceof VolumeState.Wrong(var check, var reported)) {
+            return Optional.of(Explained.of(
+                    Code.WRONG_DATA,
+                    volume.getName(),
+                    "volume " + volume.getName() + " "
+                            + check.text(volume.getHomeName(), volume.getVersion(), reported)));
+        }
+        if (operation.getType() == StorageOperation.Type.STANDBY
+                && DivergedCopies.areOn(state, volume, operation.getTo())) {
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    NodeName.of(state, operation.getTo()) + " has writes that volume " + volume.getName() + " lacks"));
+        }
+        if (operation.getHomeLost()
+                && operation.getStep() != Step.SWITCHING
+                && found.isReadable()
+                && !found.isUnusable()) {
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
+        }
+        if (StorageOperations.switches(operation) && DataGenerations.isFromLaterState(volume, volume.getVersion())) {
+            return Optional.of(Explained.of(
+                    Code.OTHER,
+                    "volume " + volume.getName()
+                            + " has newer data than the managers knew of, so nothing was replaced"));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Explained> obstacle(String nodeId) {
+        var code = NodeEligibility.unreachable(state.node(nodeId)) ? Code.NODE_DOWN : Code.NODES_UNSUITABLE;
+        return Operations.obstacle(state, nodeId).map(text -> Explained.of(code, nodeId, text));
+    }
+
+    /** The title of a report that could show that the records are out of date. */
+    Optional<String> missingReport() {
+        var unheard = VolumeState.isUnheard(state, operation.getTo()) ? operation.getTo() : "";
+        for (var volume : Operations.records(state, operation)) {
+            if (VolumeState.of(state, volume) instanceof VolumeState.Unconfirmed(var nodeId)) {
+                unheard = nodeId;
+            }
+        }
+        return unheard.isEmpty() ? Optional.empty() : Optional.of("list of volumes of " + NodeName.of(state, unheard));
+    }
+
+    /** The title of a step that uses the volumes. It is never interrupted, so the other tasks serve until it has ended. */
+    Optional<String> runningPreStart() {
+        if (!StorageOperations.switches(operation) || NodeEligibility.unreachable(state.node(operation.getFrom()))) {
+            return Optional.empty();
+        }
+        // Without its data a step cannot start, so each would wait for the other.
+        boolean stuck = state.volumeIndex().homedOn(operation.getFrom()).values().stream()
+                .anyMatch(volume -> VolumeState.of(state, volume).isUnusable());
+        return VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
+                .filter(Hooks::isPreStart)
+                .filter(task -> !stuck || TaskStates.reached(task, TaskState.TASK_STARTING))
+                .findFirst()
+                .map(task -> "pre_start step of " + task.getServiceName());
+    }
+
+    /** Whether the node's next report may show copies of which the managers do not know. */
+    static boolean mayHaveNews(ClusterState state, String nodeId) {
+        return VolumeState.isUnheard(state, nodeId)
+                || (LegacyVolumes.reportsVersions(state, nodeId) && NodeEligibility.unreachable(state.node(nodeId)));
+    }
+
+    /** Whether the copies to retire may have writes that the home lacks. They stay, unless a user sends the volume to that node. */
+    boolean keepsCopies() {
+        var to = operation.getTo();
+        return mayHaveNews(state, to)
+                || Operations.records(state, operation).stream()
+                        .filter(volume -> DivergedCopies.areOn(state, volume, to))
+                        .anyMatch(volume -> Operations.active(state).stream()
+                                .filter(other ->
+                                        other.getRequested() && other.getTo().equals(to))
+                                .flatMap(Operations::volumeIds)
+                                .noneMatch(volume.getId()::equals));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.muster.worker.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.DataVersion;
+import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeBackup;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+
+/**
+ * A backup in a repository of restic.
+ *
+ * @param series restic's host name
+ * @param node the hostname of the node that made it
+ * @param version that of the volume; empty in other backups, and in those from before 0.3.0
+ */
+public record Snapshot(String id, Instant at, String series, String node, DataVersion version) {
+    static final String DATA_TAG = "data:";
+    private static final String GENERATION_TAG = "generation:";
+
+    public Snapshot(String id, Instant at, String series, String node) {
+        this(id, at, series, node, DataVersion.getDefaultInstance());
+    }
+
+    static Snapshot of(JsonNode listed) {
+        var version = DataVersion.newBuilder();
+        for (var one : listed.path("tags")) {
+            var tag = one.asText();
+            if (tag.startsWith(DATA_TAG)) {
+                version.setId(tag.substring(DATA_TAG.length()));
+            } else if (tag.matches(GENERATION_TAG + "\\d{1,18}")) {
+                version.setGeneration(Long.parseLong(tag.substring(GENERATION_TAG.length())));
+            }
+        }
+        return new Snapshot(
+                listed.path("id").asText(),
+                OffsetDateTime.parse(listed.path("time").asText()).toInstant(),
+                listed.path("hostname").asText(),
+                listed.path("tags").path(0).asText(""),
+                version.build());
+    }
+
+    String dataId() {
+        return version.getId();
+    }
+
+    /** Separated by commas. */
+    String tags() {
+        return dataId().isEmpty()
+                ? node
+                : String.join(",", node, DATA_TAG + dataId(), GENERATION_TAG + version.getGeneration());
+    }
+
+    /** Without its size. */
+    VolumeBackup.Builder toBackup() {
+        return VolumeBackup.newBuilder()
+                .setSnapshot(id)
+                .setAt(Timestamps.of(at))
+                .setNode(node);
+    }
+}
