@@ -123,7 +123,8 @@ class ReleasedDataTest {
                 sources,
                 new SimpleMeterRegistry(),
                 List.of(),
-                _ -> false);
+                _ -> false,
+                () -> false);
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), sources.secureRandom());
         try (var manager =
                 new ManagerFactory(config, new TlsContexts(identity, sources.clock()), context).resume(keys)) {

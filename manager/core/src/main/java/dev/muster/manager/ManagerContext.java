@@ -10,6 +10,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
  * @param meters the registry for the manager's metrics; it outlives the manager
  * @param nodeServices the services of the rest of the daemon, which share the manager's port
  * @param nodeConnections gets each connection to that port first, and returns true if the rest of the daemon takes it
+ * @param addressLost whether the host has lost its address since the manager started
  */
 public record ManagerContext(
         EventLoopGroup loops,
@@ -37,4 +39,5 @@ public record ManagerContext(
         TimeAndRandomness sources,
         MeterRegistry meters,
         List<BindableService> nodeServices,
-        Predicate<Channel> nodeConnections) {}
+        Predicate<Channel> nodeConnections,
+        BooleanSupplier addressLost) {}

@@ -319,7 +319,8 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         host.sources(),
                         host.meters(),
                         List.of(host.worker().transfers().service()),
-                        host.worker().transfers()::take));
+                        host.worker().transfers()::take,
+                        clone.addressMissing() ? () -> false : clone::addressMissing));
     }
 
     private Outbound outbound() {

@@ -126,7 +126,8 @@ final class TrainingCluster {
                 sources.split(),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                 List.of(),
-                _ -> false);
+                _ -> false,
+                () -> false);
         return new ManagerFactory(config.withLongTimeouts(), new TlsContexts(identity, sources.clock()), context);
     }
 

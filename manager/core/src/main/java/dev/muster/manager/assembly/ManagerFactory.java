@@ -133,7 +133,8 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
                 tls,
                 config.timings(),
                 config.snapshotEntries(),
-                context.meters());
+                context.meters(),
+                context.addressLost());
     }
 
     /** A manager with a full disk cannot continue, but can start again when there is free space. */

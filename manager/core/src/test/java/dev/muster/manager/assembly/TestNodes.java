@@ -110,7 +110,8 @@ final class TestNodes implements AutoCloseable {
                 SOURCES,
                 new SimpleMeterRegistry(),
                 List.of(),
-                _ -> false);
+                _ -> false,
+                () -> false);
     }
 
     static void fail(Throwable cause) {

@@ -4,6 +4,7 @@ import dev.muster.pki.TlsContexts;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /**
  * Where and how this manager takes part in Raft.
@@ -18,6 +19,7 @@ import java.nio.file.Path;
  * @param timings how long members wait for each other
  * @param snapshotEntries log entries after which a snapshot is taken
  * @param meters the registry for this member's metrics
+ * @param addressLost whether the host has lost its address, as a clone of a running machine does
  */
 public record RaftConfig(
         Path directory,
@@ -29,7 +31,8 @@ public record RaftConfig(
         TlsContexts tls,
         RaftTimings timings,
         long snapshotEntries,
-        MeterRegistry meters) {
+        MeterRegistry meters,
+        BooleanSupplier addressLost) {
     /** Swarm's default, which bounds a restart's replay to about a second. */
     public static final long DEFAULT_SNAPSHOT_ENTRIES = 10_000;
 }

@@ -146,8 +146,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                 .setGroup(members)
                 .setOption(resumed ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
                 .setProperties(RaftSettings.properties(config, storage.toFile()))
-                .setParameters(RaftSettings.parameters(
-                        config.tls(), config.member(), machine, directory(), new FormerManagers(states), loops))
+                .setParameters(RaftSettings.parameters(config, machine, directory(), new FormerManagers(states), loops))
                 .setStateMachine(machine)
                 .build();
     }

@@ -8,7 +8,6 @@ import dev.muster.manager.consensus.raft.ratis.EventLoops;
 import dev.muster.manager.consensus.raft.ratis.NotReadyFilter;
 import dev.muster.manager.consensus.raft.ratis.RatisExit;
 import dev.muster.pki.RevokedNodes;
-import dev.muster.pki.TlsContexts;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,21 +94,20 @@ final class RaftSettings {
      *     for each message after it
      */
     static Parameters parameters(
-            TlsContexts tls,
-            MemberId self,
-            BaseStateMachine machine,
-            Path group,
-            RevokedNodes revoked,
-            EventLoops loops) {
+            RaftConfig config, BaseStateMachine machine, Path group, RevokedNodes revoked, EventLoops loops) {
         var parameters = new Parameters();
-        GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(revoked), true));
+        // At its new address, a clone of a running manager needs new connections before it can vote or lead.
+        var trust = config.tls()
+                .managersOnly(
+                        (peer, certified) -> config.addressLost().getAsBoolean() || revoked.test(peer, certified));
+        GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(config.tls().keyManager(), trust, true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, _) -> loops.serve(builder)
                         .intercept(new AcknowledgementLimit(machine))
                         .intercept(new DurableAnswers(machine, group))
                         .intercept(new DeadLeaderCheck(machine))
-                        .intercept(new CallerCheck(revoked, self))
+                        .intercept(new CallerCheck(revoked, config.member()))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS));

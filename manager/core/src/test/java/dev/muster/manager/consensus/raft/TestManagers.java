@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -56,6 +57,9 @@ final class TestManagers implements AutoCloseable {
     private final Map<String, Long> epochs = new HashMap<>();
     private final List<Manager> running = new ArrayList<>();
     private RaftTimings timings = TIMINGS;
+
+    /** Asked at each handshake of a manager. */
+    volatile Predicate<String> addressLost = _ -> false;
 
     TestManagers(Path directory, long snapshotEntries) {
         this.directory = directory;
@@ -249,7 +253,8 @@ final class TestManagers implements AutoCloseable {
                 tls(id, NodeRole.ROLE_MANAGER),
                 timings,
                 snapshotEntries,
-                new SimpleMeterRegistry());
+                new SimpleMeterRegistry(),
+                () -> addressLost.test(id));
     }
 
     int port(String id) {
