@@ -150,9 +150,15 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
             if (elsewhere()) {
                 return advice(cause);
             }
+            boolean hadData = !LegacyVolumes.isChecked(state, volume)
+                    || DataCheck.of(
+                                    volume.getVersion(),
+                                    state.volumeIndex().reported(volume.getName(), volume.getHome()))
+                            == DataCheck.OK;
             repair(
                     volume.getHome(),
-                    (removed ? "join a host with its disk" : "start " + home) + " to go on without loss");
+                    (removed ? "join a host with its disk" : "start " + home + (hadData ? "" : " with the right disk"))
+                            + " to go on without loss");
             var condition = "if the " + (removed ? "disk" : "host") + " is lost, ";
             copyAway();
             earlierState(condition);
