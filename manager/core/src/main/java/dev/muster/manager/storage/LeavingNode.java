@@ -94,12 +94,10 @@ public final class LeavingNode {
         if (!here && !VolumeRecords.isSingle(volume.get())) {
             return Outcome.LEFT;
         }
-        if (!volume.get().getImplicit()) {
-            return Outcome.WAITS;
+        if (volume.get().getImplicit()
+                && VolumeAdvice.rejoined(state, volume.get()).isPresent()) {
+            return Outcome.LEFT;
         }
-        if (onlyHere) {
-            return Outcome.EMPTY;
-        }
-        return VolumeAdvice.rejoined(state, volume.get()).isPresent() ? Outcome.LEFT : Outcome.WAITS;
+        return VolumeRecords.endsWithHome(state, volume.get()) ? Outcome.EMPTY : Outcome.WAITS;
     }
 }

@@ -87,6 +87,16 @@ public final class VolumeRecords {
                 .clearStandbyFailure();
     }
 
+    /** Whether the record ends when its home is removed: it has no copies, and its tasks cannot mistake another volume for it. */
+    public static boolean endsWithHome(ClusterState state, VolumeOrBuilder volume) {
+        var home = volume.getHome();
+        return volume.getImplicit()
+                && (state.nodesWithVolume(volume.getName()).stream()
+                                .allMatch(
+                                        id -> id.equals(home) || state.node(id).isEmpty())
+                        || volume.getOwnersList().stream().allMatch(owner -> owner.endsWith("." + home)));
+    }
+
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {
         return Optional.ofNullable(state.volumes().get(name))
                 .filter(volume -> volume.getHome().equals(nodeId))

@@ -139,7 +139,7 @@ final class RecordReconciler implements ControlLoop {
         }
     }
 
-    /** An empty volume binds nothing. Nor does one on a removed node, unless its tasks could mistake another for it. */
+    /** An empty volume binds nothing. One on a removed node follows its disk to a new node. */
     private static void reviewImplicit(ClusterState state, Volume.Builder volume, ReportedVolume found, Instant now) {
         if (state.node(volume.getHome()).isPresent()) {
             if (found.getContent() == ReportedVolume.Content.EMPTY
@@ -151,9 +151,7 @@ final class RecordReconciler implements ControlLoop {
         var rejoined = VolumeAdvice.rejoined(state, volume.build());
         if (rejoined.isPresent()) {
             VolumeRecords.homed(state, volume, rejoined.get(), now);
-        } else if (state.nodesWithVolume(volume.getName()).stream()
-                        .allMatch(id -> state.node(id).isEmpty())
-                || volume.getOwnersList().stream().allMatch(owner -> owner.endsWith("." + volume.getHome()))) {
+        } else if (VolumeRecords.endsWithHome(state, volume)) {
             VolumeRecords.deleted(volume);
         }
     }
