@@ -135,7 +135,8 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         }
         if (TaskStates.before(status.getState(), TaskState.TASK_ASSIGNED)
                 && !status.getErr().isEmpty()
-                && !Cause.of(current).isExpected()) {
+                && (!Cause.of(current).isExpected()
+                        || (failed && status.getReason().getCode() == Reason.Code.VOLUME_HELD))) {
             return Kind.WAITING;
         }
         return failed || loops ? Kind.FAILING : Kind.STARTING;
