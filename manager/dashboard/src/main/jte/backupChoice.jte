@@ -4,7 +4,9 @@
   Backup
   <select name="at">
     @for(var backup : copies.backups())
-      <option value="${backup.at().at().toString()}">${backup.at().clock()} UTC, ${backup.size()}</option>
+      <option value="${backup.at().at().toString()}" selected="${backup.diverged()}">
+        ${backup.at().clock()} UTC, ${backup.diverged() ? "with the missing writes" : backup.size()}
+      </option>
     @endfor
   </select>
 </label>

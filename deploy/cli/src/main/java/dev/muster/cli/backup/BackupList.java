@@ -69,7 +69,7 @@ final class BackupList {
                                 "Node",
                                 backup.getNode(),
                                 "Size",
-                                SizeText.onDisk(backup.getBytes()),
+                                backup.getBytes() == 0 ? "unknown" : SizeText.onDisk(backup.getBytes()),
                                 "Snapshot",
                                 backup.getSnapshot()
                                         .substring(

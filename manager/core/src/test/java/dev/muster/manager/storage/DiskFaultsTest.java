@@ -9,11 +9,13 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.Reason;
+import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
@@ -301,8 +303,32 @@ class DiskFaultsTest {
                 .map(VolumeBackup::getSnapshot)
                 .startsWith(later.getSnapshot());
         assertThat(advice().ways().getFirst().command())
-                .isEqualTo("muster volume restore shop_data --at " + StorageOperations.time(later.getAt())
-                        + " --as shop_data-saved");
+                .matches("muster volume restore shop_data --at " + StorageOperations.time(later.getAt())
+                        + " --as shop_data-20260101-\\d{6}");
+        assertThat(cluster.calls
+                        .restore(RestoreVolumeRequest.newBuilder()
+                                .setName(VOLUME)
+                                .setAt(Timestamps.of(simulation.now()))
+                                .build())
+                        .getWarningsList())
+                .anyMatch(warning -> warning.contains("without the writes that only the backup"));
+    }
+
+    @Test
+    void theWritesOfATaskOnOutdatedDataAreSavedFirst() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        pass(40);
+        var standby = standby();
+        standby.disconnect();
+        disks.host(cluster.other(home.node, standby.node)).orElseThrow().disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        pass(30);
+
+        standby.connect();
+
+        assertThat(advice().ways().getFirst().text()).startsWith("first save what its running task has written");
     }
 
     @Test

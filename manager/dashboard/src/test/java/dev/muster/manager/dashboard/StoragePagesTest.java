@@ -326,6 +326,18 @@ class StoragePagesTest {
     }
 
     @Test
+    void aBackupWithMissingWritesIsSavedFirstAndSelected() {
+        db.getDivergenceBuilder().setBackupAt(db.getBackups(0).getAt());
+        homeReturnsWith(ReportedVolume.newBuilder()
+                .setContent(ReportedVolume.Content.FILLED)
+                .setVersion(version(2)));
+
+        assertThat(page(""))
+                .containsSubsequence("lacks writes", "Restore as a new volume…", "Go on with what elm has…");
+        assertThat(page("volumes/db")).containsPattern("selected>[^<]*with the missing writes");
+    }
+
+    @Test
     void aMissingDiskIsLookedForBeforeDataIsGivenUp() {
         homeReturnsWith(ReportedVolume.newBuilder());
         assertThat(page(""))

@@ -13,7 +13,6 @@ import dev.muster.api.Volume;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.SlotVolumes;
@@ -143,9 +142,8 @@ record HomeRequests(NewOperations begun) {
             begun.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
                     + ", and loses what that lacks" + keptCopies(volume));
         }
-        if (volume.hasDivergence() && !volume.getDivergence().getNodeId().equals(nodeId)) {
-            begun.response.addWarnings("volume " + volume.getName() + " goes on without the writes that only "
-                    + DivergedCopies.text(state, volume) + " has. They may be deleted after a day");
+        if (!volume.getDivergence().getNodeId().equals(nodeId)) {
+            begun.warnOfDivergence(volume);
         }
         if (VolumeRecords.hasHome(volume) && !volume.getHome().equals(nodeId)) {
             begun.response.addWarnings("volume " + volume.getName() + " now has its home on "

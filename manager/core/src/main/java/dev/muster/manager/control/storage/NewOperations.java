@@ -6,6 +6,7 @@ import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -139,6 +140,14 @@ final class NewOperations {
                 .flatMap(volume -> CopyGap.of(group, volume.getName()).stream())
                 .map(CopyGap::warning)
                 .forEach(response::addWarnings);
+    }
+
+    /** For a choice of other data than the diverged copy, if there is one. */
+    void warnOfDivergence(Volume volume) {
+        if (volume.hasDivergence()) {
+            response.addWarnings("volume " + volume.getName() + " goes on without the writes that only "
+                    + DivergedCopies.text(state, volume) + " has. They may be deleted after a day");
+        }
     }
 
     void requireUntouched(Volume volume, StorageOperation other) {

@@ -118,6 +118,9 @@ record Promotions(NewOperations begun) {
         }
         begun.begin(operation, volumes);
         copies.forEach(copy -> new Replacement(begun).warnOfLoss(copy.volume(), copy.standbyText()));
+        volumes.stream()
+                .filter(volume -> !volume.getDivergence().getNodeId().equals(to))
+                .forEach(begun::warnOfDivergence);
         begun.warnOfGaps(group, volumes);
     }
 }

@@ -212,6 +212,10 @@ record RecoveryRequests(NewOperations begun) {
                                                 + (request.hasAt() ? "" : " or later"))
                                         .orElse("a backup"));
             }
+            if (backup.filter(one -> one.getAt().equals(volume.getDivergence().getBackupAt()))
+                    .isEmpty()) {
+                begun.warnOfDivergence(volume);
+            }
             if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
                         + ", which is kept there for a day");

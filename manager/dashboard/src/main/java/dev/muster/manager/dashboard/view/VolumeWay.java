@@ -40,6 +40,7 @@ public record VolumeWay(VolumeAdvice.Way way, String text, String node, boolean 
                         "adopt-" + way.nodeId());
             case PROMOTE, FORCE_PROMOTE -> Fix.onVolume("Fail over to " + node + "…", volume, "promote");
             case RESTORE -> Fix.onVolume("Restore…", volume, "restore");
+            case RESTORE_AS -> Fix.onVolume("Restore as a new volume…", volume, "restore-as");
             case FORGET -> Fix.onVolume("Start without its data…", volume, "forget");
             case REMOVE_NODE -> new Fix("Remove " + node + "…", "/nodes/" + way.nodeId(), "remove", UserRole.ADMIN);
             case START_EMPTY ->

@@ -68,7 +68,8 @@ public record VolumeCopies(
     private static final int MAX_OPERATIONS = 20;
     private static final int MAX_DESTINATIONS = 100;
 
-    public record Backup(Age at, String node, String size) {}
+    /** A backup that is {@code diverged} has writes that the volume lacks. */
+    public record Backup(Age at, String node, String size, boolean diverged) {}
 
     public record Standby(Age at, String node) {
         static Optional<Standby> of(PageModel model, Volume volume) {
@@ -93,14 +94,16 @@ public record VolumeCopies(
             boolean readable = found.isReadable()
                     && Operations.obstacle(state, volume.getHome()).isEmpty();
             boolean target = StorageHealth.hasTarget(state);
-            var copies = NewestCopy.of(state, volume);
+            var copies = NewestCopy.toBringBack(state, volume);
             return new Offers(
                     target && readable,
                     target && volume.getBackupsCount() > 0,
                     (readable && movable) || ways.stream().anyMatch(way -> way.is(VolumeAdvice.Action.MOVE)),
-                    found.isUnusable()
+                    !ways.isEmpty()
                             && copies.standby()
-                                    .filter(copy -> CopyList.isReachable(state, copy))
+                                    .filter(copy -> CopyList.isReachable(state, copy)
+                                            && (found.isUnusable()
+                                                    || copy.getAside().isEmpty()))
                                     .isPresent(),
                     ways.stream().noneMatch(way -> way.is(VolumeAdvice.Action.PROMOTE)));
         }
@@ -156,7 +159,11 @@ public record VolumeCopies(
                 volume.getPolicy().getSchedule(),
                 volume.getPolicy().getLive(),
                 volume.getBackupsList().reversed().stream()
-                        .map(one -> new Backup(model.age(one.getAt()), one.getNode(), SizeText.onDisk(one.getBytes())))
+                        .map(one -> new Backup(
+                                model.age(one.getAt()),
+                                one.getNode(),
+                                one.getBytes() == 0 ? "size unknown" : SizeText.onDisk(one.getBytes()),
+                                one.getAt().equals(volume.getDivergence().getBackupAt())))
                         .toList(),
                 Standby.of(model, volume),
                 CopyList.existing(state, volume).stream()
@@ -179,7 +186,7 @@ public record VolumeCopies(
                         .filter(name -> !name.equals(volume.getName()))
                         .toList()),
                 destinations,
-                ways.isEmpty() ? "" : PageText.of(newest(NewestCopy.of(state, volume))),
+                ways.isEmpty() || volume.hasDivergence() ? "" : PageText.of(newest(NewestCopy.of(state, volume))),
                 CopyGap.of(group, volume.getName()).stream()
                         .map(gap -> Words.sentence(gap.warning()))
                         .toList());

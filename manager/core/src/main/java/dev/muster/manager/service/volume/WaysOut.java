@@ -1,0 +1,293 @@
+package dev.muster.manager.service.volume;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.DataCheck;
+import dev.muster.api.LetterCase;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.host.DurationText;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.VolumeAdvice.Action;
+import dev.muster.manager.service.volume.VolumeAdvice.Way;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the ways of one {@link VolumeAdvice}. One thread, used once. */
+final class WaysOut {
+    private final ClusterState state;
+    private final Volume volume;
+    private final NewestCopy newest;
+    private final String home;
+    private final List<Way> ways = new ArrayList<>();
+
+    WaysOut(ClusterState state, Volume volume) {
+        this.state = state;
+        this.volume = volume;
+        this.newest = NewestCopy.of(state, volume);
+        this.home = state.node(volume.getHome()).isPresent() ? host(volume.getHome()) : volume.getHomeName();
+    }
+
+    VolumeAdvice lost(boolean removed) {
+        var cause = "is on " + home + ", which is " + (removed ? "removed" : "down");
+        if (elsewhere()) {
+            return advice(cause);
+        }
+        boolean hadData = !LegacyVolumes.isChecked(state, volume)
+                || DataCheck.of(volume.getVersion(), state.volumeIndex().reported(volume.getName(), volume.getHome()))
+                        == DataCheck.OK;
+        repair(
+                volume.getHome(),
+                (removed ? "join a host with its disk" : "start " + home + (hadData ? "" : " with the right disk"))
+                        + " to go on without loss");
+        var condition = "if the " + (removed ? "disk" : "host") + " is lost, ";
+        copyAway();
+        earlierState(condition);
+        if (!copy(condition, false)) {
+            if (removed) {
+                state.nodesWithVolume(volume.getName()).stream()
+                        .filter(id -> VolumeRecords.isSingle(volume)
+                                && !NodeEligibility.unreachable(state.node(id))
+                                && !VolumeRecords.hasOwn(state, volume.getName(), id))
+                        .filter(id -> !newest.withEarlierState().contains(id))
+                        .limit(2)
+                        .forEach(id -> adopt(id, condition + "use the other data on " + host(id)));
+                var standby = volume.getStandby();
+                if (CopyList.existing(state, volume.getName(), standby).isPresent()
+                        && NodeEligibility.unreachable(state.node(standby.getNodeId()))) {
+                    ways.add(new Way(
+                            Action.REMOVE_NODE,
+                            standby.getNodeId(),
+                            "if that host is lost, give up its copy",
+                            "muster node rm " + reference(standby.getNodeId())));
+                } else {
+                    add(
+                            Action.FORGET,
+                            volume.getHome(),
+                            condition + "start without its data",
+                            "forget " + volume.getId());
+                }
+            } else {
+                ways.add(new Way(
+                        Action.REMOVE_NODE,
+                        volume.getHome(),
+                        condition + "give up its data",
+                        "muster node rm " + reference(volume.getHome())));
+                HomeVolumes.startEmptyAdvice(state, List.of(volume.getName()))
+                        .ifPresent(text -> ways.add(new Way(Action.START_EMPTY, volume.getHome(), text, "")));
+            }
+        }
+        return advice(cause);
+    }
+
+    VolumeAdvice wrong(DataCheck check, ReportedVolume found) {
+        var cause = check.text(home, volume.getVersion(), found);
+        long generation = found.getVersion().getGeneration();
+        if (check == DataCheck.OLDER && generation > 0) {
+            cause +=
+                    " (last copied at " + StorageOperations.time(Timestamps.of(DataGenerations.time(generation))) + ")";
+        }
+        if (check == DataCheck.OLDER
+                && VolumeRecords.users(state, List.of(volume.getName()), volume.getHome()).stream()
+                        .anyMatch(TaskStates::runs)) {
+            repair(volume.getHome(), "first save what its running task has written on " + home + ", which no copy has");
+        }
+        if (elsewhere()) {
+            if (ways.getLast().nodeId().equals(volume.getHome())) {
+                return advice(cause);
+            }
+        } else {
+            boolean newer = newest.isNewerThanHome();
+            if (!newer) {
+                repair(
+                        volume.getHome(),
+                        (check == DataCheck.UNREADABLE ? "repair" : "mount") + " the disk with its "
+                                + (check == DataCheck.OLDER ? "newest " : "") + "data on " + home
+                                + ", and its tasks start by themselves");
+            }
+            copyAway();
+            earlierState(newer ? "" : "if the disk is lost, ");
+            if (newer || check != DataCheck.OLDER) {
+                copy(newer ? "" : "if the disk is lost, ", !newer);
+            }
+        }
+        if (found.hasVersion()) {
+            adopt(
+                    volume.getHome(),
+                    "or go on with " + (check == DataCheck.EMPTIED ? "the empty volume" : "what " + home + " has"));
+        } else {
+            add(
+                    Action.FORGET,
+                    volume.getHome(),
+                    "or start " + (check == DataCheck.MISSING ? "without its data" : "with the files that are left"),
+                    "forget " + volume.getId());
+        }
+        return advice(cause);
+    }
+
+    /** Each side has writes that the other lacks, so no command is safe. */
+    VolumeAdvice diverged() {
+        var other = volume.getDivergence();
+        var restore = "restore " + volume.getName()
+                + (VolumeRecords.isSingle(volume) ? "" : " --node " + reference(volume.getHome())) + " --at "
+                + StorageOperations.time(other.getBackupAt());
+        var saved = volume.getName() + "-"
+                + StorageOperations.time(other.getBackupAt())
+                        .replaceAll("[-:Z]", "")
+                        .replace('T', '-');
+        if (!other.hasBackupAt()) {
+            repair(
+                    other.getNodeId(),
+                    "first save what you need from the directory of volumes on " + host(other.getNodeId())
+                            + ", with its .storage");
+        } else if (!VolumeRecords.hasHome(state.volumes().getOrDefault(saved, Volume.getDefaultInstance()))) {
+            add(
+                    Action.RESTORE_AS,
+                    volume.getHome(),
+                    "first save that backup as a new volume",
+                    restore + " --as " + saved);
+        }
+        adopt(
+                volume.getHome(),
+                (ways.isEmpty() ? "that backup is saved as " + saved + ", so" : "then") + " go on with what " + home
+                        + " has");
+        if (other.hasBackupAt()) {
+            add(Action.RESTORE, volume.getHome(), "or use that backup", restore);
+        } else if (volume.getStandby().getReplaced()) {
+            add(
+                    Action.FORCE_PROMOTE,
+                    volume.getStandby().getNodeId(),
+                    "or use " + CopyList.text(state, volume.getStandby()),
+                    "promote --force " + volume.getName());
+        }
+        return advice("lacks writes that " + DivergedCopies.text(state, volume)
+                + " has, from before the managers were restored");
+    }
+
+    VolumeAdvice readOnly() {
+        if (VolumeRecords.isSingle(volume) && state.nodes().size() > 1) {
+            add(Action.MOVE, volume.getHome(), "move it to another node without loss", "move " + volume.getName());
+        }
+        repair(volume.getHome(), (ways.isEmpty() ? "" : "or ") + "repair the disk of " + home);
+        if (newest.isUsableStandby()) {
+            copy("if the disk is lost, ", true);
+        }
+        return advice("is on a read-only disk of " + home);
+    }
+
+    /** Whether another node that is up has the home's data. */
+    private boolean elsewhere() {
+        var other = CopyList.elsewhere(state, volume);
+        var later = CopyList.madeAnew(state, volume);
+        if (!VolumeRecords.isSingle(volume) || (other.isEmpty() && later.isEmpty())) {
+            return false;
+        }
+        var id = later.orElseGet(other::orElseThrow);
+        if (NodeEligibility.unreachable(state.node(id))) {
+            repair(id, "start " + host(id) + ", which has its newest data");
+            return false;
+        }
+        adopt(
+                id,
+                (later.isPresent()
+                                ? "use the newer volume of that name on "
+                                : NodeEligibility.unreachable(state.node(volume.getHome()))
+                                        ? "use the same data on "
+                                        : "use its newest data on ")
+                        + (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "")
+                        + host(id));
+        return true;
+    }
+
+    /** Any of these nodes may be lost too, so all are named. */
+    private void copyAway() {
+        var named = new HashSet<String>();
+        for (var copy : newest.allAway()) {
+            var id = copy.getNodeId();
+            if (named.add(id)) {
+                repair(
+                        id,
+                        (NodeEligibility.unreachable(state.node(id)) ? "start " : "mount or repair the disk of ")
+                                + host(id) + ", which has " + (named.size() == 1 ? "its newest" : "another")
+                                + " copy, of " + StorageOperations.time(copy.getAt()));
+            }
+        }
+    }
+
+    private void earlierState(String condition) {
+        for (var id : newest.withEarlierState()) {
+            if (!NodeEligibility.unreachable(state.node(id))) {
+                adopt(id, condition + "use its earlier state on " + host(id));
+                return;
+            }
+            repair(id, "start " + host(id) + ", which has an earlier state of it");
+        }
+    }
+
+    /** Whether there is a usable copy. */
+    private boolean copy(String condition, boolean force) {
+        var name = volume.getName();
+        if (newest.isUsableStandby()) {
+            add(
+                    force ? Action.FORCE_PROMOTE : Action.PROMOTE,
+                    newest.standbyNode(),
+                    condition + "use " + newest.standbyText()
+                            + age(newest.standby().orElseThrow().getAt()),
+                    "promote " + (force ? "--force " : "") + name);
+            return true;
+        }
+        boolean single = VolumeRecords.isSingle(volume);
+        if (newest.backup().isEmpty() || (!single && NodeEligibility.unreachable(state.node(volume.getHome())))) {
+            return false;
+        }
+        add(
+                Action.RESTORE,
+                volume.getHome(),
+                condition + "use " + newest.backupText()
+                        + age(newest.backup().get().getAt()),
+                "restore " + (single ? "" : "--node " + reference(volume.getHome()) + " ") + name);
+        return true;
+    }
+
+    /** How long before the loss of the home a copy was made. */
+    private String age(Timestamp copy) {
+        return state.node(volume.getHome())
+                .filter(node -> NodeEligibility.unreachable(Optional.of(node)))
+                .map(node -> Duration.between(
+                        Timestamps.instant(copy),
+                        Timestamps.instant(node.getStatus().getSince())))
+                .map(age -> " (" + LetterCase.lower(DurationText.rough(age)) + " earlier)")
+                .orElse("");
+    }
+
+    private void adopt(String nodeId, String text) {
+        add(Action.ADOPT, nodeId, text, "adopt " + volume.getName() + " " + reference(nodeId));
+    }
+
+    private void repair(String nodeId, String text) {
+        ways.add(new Way(Action.REPAIR, nodeId, text, ""));
+    }
+
+    private void add(Action action, String nodeId, String text, String arguments) {
+        ways.add(new Way(action, nodeId, text, "muster volume " + arguments));
+    }
+
+    private String host(String nodeId) {
+        return NodeName.of(state, nodeId);
+    }
+
+    private String reference(String nodeId) {
+        return VolumeAdvice.reference(state, nodeId);
+    }
+
+    private VolumeAdvice advice(String cause) {
+        return new VolumeAdvice(volume, cause, List.copyOf(ways));
+    }
+}
