@@ -69,7 +69,13 @@ public sealed interface Startup {
 
     /** Jobs run when it is their turn. */
     static List<VolumeGroup.Use> awaited(ClusterState state, StorageOperation operation) {
-        return VolumeGroup.stoppedBy(state, operation, operation.getTo()).stream()
+        // A numbered replica that returns to its data is still on another node.
+        var returning = Operations.records(state, operation).stream()
+                .filter(_ -> operation.getType() == StorageOperation.Type.ADOPT)
+                .flatMap(volume -> VolumeGroup.uses(state).getOrDefault(volume.getName(), List.of()).stream()
+                        .filter(use -> volume.getOwnersList().contains(use.serviceName() + "." + use.slot())));
+        return Stream.concat(VolumeGroup.stoppedBy(state, operation, operation.getTo()).stream(), returning)
+                .distinct()
                 .filter(use -> !Replicas.isJob(use.service().getSpec()))
                 .toList();
     }
@@ -116,6 +122,7 @@ public sealed interface Startup {
                 .toList();
         if (wanted.stream()
                         .anyMatch(task -> TaskStates.up(task)
+                                && !task.getReplaceRequested()
                                 && !reported(task).plus(STABLE_AFTER).isAfter(now))
                 || (wanted.isEmpty() && failed.isEmpty())) {
             return new Running();

@@ -25,6 +25,7 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -292,11 +293,15 @@ class VolumeIdentityTest {
         assertThat(running("db")).containsExactly("node3", "node2");
         assertThat(problems().getFirst()).isEqualTo("WARNING was left behind on node1");
 
-        finish(cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
+        simulation.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(60));
+        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
                 .setName(MEMBERS)
                 .setNode("node1")
-                .build()));
+                .build());
+        assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.STARTING);
+        assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.DONE);
         assertThat(running("db")).containsExactly("node1", "node2");
+        assertThat(problems()).startsWith("WARNING was left behind on node3", "Save what you need of it.");
 
         disks.host("node3").orElseThrow().disk.remove(MEMBERS);
         pass();

@@ -116,6 +116,12 @@ public final class StorageHealth {
     private static HealthProblem leftBehind(ClusterState state, Volume volume) {
         var name = volume.getName();
         var host = volume.getHomeName();
+        var removal = "run this on " + host + ": muster volume rm " + name;
+        // Only a user's choice gives the replica's present data its home a second time.
+        boolean chosen = state.volumeIndex()
+                .owned(name, volume.getLeftBy())
+                .filter(present -> present.getGeneration() > 1)
+                .isPresent();
         return Problems.of(
                         Topic.VOLUME,
                         volume.getId(),
@@ -125,9 +131,12 @@ public final class StorageHealth {
                         "was left behind on " + host)
                 .setWhy("The replica " + volume.getLeftBy()
                         + " has gone on without this data, on another node. No other replica gets it.")
-                .setFix("Return the replica to it, which deletes nothing: muster volume adopt " + name + " "
-                        + VolumeAdvice.reference(state, volume.getHome()) + "\nOr, if it is not needed, run this on "
-                        + host + ": muster volume rm " + name)
+                .setFix(
+                        chosen
+                                ? "Save what you need of it.\nThen " + removal
+                                : "Return the replica to it, which deletes nothing: muster volume adopt " + name + " "
+                                        + VolumeAdvice.reference(state, volume.getHome())
+                                        + "\nOr, if it is not needed, " + removal)
                 .build();
     }
 
