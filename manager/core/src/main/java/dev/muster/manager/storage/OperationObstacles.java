@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 record OperationObstacles(ClusterState state, StorageOperation operation) {
     Optional<Explained> failure() {
         var type = operation.getType();
+        if (isNeedlessPromotion()) {
+            return Optional.of(homeIsBack());
+        }
         if (operation.getStep() == Step.STARTING || OperationStep.irreversible(operation)) {
             return obstacle(operation.getTo())
                     .filter(_ -> operation.getStep() == Step.STARTING
@@ -50,6 +53,23 @@ record OperationObstacles(ClusterState state, StorageOperation operation) {
                 .findFirst();
     }
 
+    /** Whether the lost home is back before the node that was putting its copy in place. No task has run on that copy. */
+    private boolean isNeedlessPromotion() {
+        return operation.getType() == StorageOperation.Type.PROMOTE
+                && operation.getStep() == Step.SWITCHING
+                && operation.getHomeLost()
+                && mayHaveNews(state, operation.getTo())
+                && Operations.records(state, operation).stream()
+                        .allMatch(volume ->
+                                volume.hasVersion() && VolumeState.of(state, volume) instanceof VolumeState.Available);
+    }
+
+    private Explained homeIsBack() {
+        return Explained.of(
+                Code.OTHER,
+                NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced");
+    }
+
     private Optional<Explained> obstacle(Volume volume, boolean readsHome) {
         var found = VolumeState.of(state, volume);
         if (readsHome && found instanceof VolumeState.Wrong(var check, var reported)) {
@@ -69,9 +89,7 @@ record OperationObstacles(ClusterState state, StorageOperation operation) {
                 && operation.getStep() != Step.SWITCHING
                 && found.isReadable()
                 && !found.isUnusable()) {
-            return Optional.of(Explained.of(
-                    Code.OTHER,
-                    NodeName.of(state, operation.getFrom()) + " is back with newer data, so nothing was replaced"));
+            return Optional.of(homeIsBack());
         }
         if (StorageOperations.switches(operation) && DataGenerations.isFromLaterState(volume, volume.getVersion())) {
             return Optional.of(Explained.of(

@@ -52,11 +52,11 @@ record OperationResult(
         switch (operation.getType()) {
             case MOVE, RESTORE, PROMOTE -> {
                 records(Volume.Builder::clearHeldBy);
-                if (operation.getStep() != Step.WAITING && !OperationStep.irreversible(operation)) {
-                    // Before that step, only managers with a later state can have had it installed. No such volume may
-                    // go.
-                    boolean installing = operation.getStep() == Step.SWITCHING;
-                    var aside = operation.getType() == StorageOperation.Type.RESTORE
+                boolean installing = operation.getStep() == Step.SWITCHING;
+                if (operation.getStep() != Step.WAITING
+                        && !(installing && operation.getTo().equals(operation.getFrom()))) {
+                    // At an earlier step, only managers with a later state can have had it installed. Then it stays.
+                    var aside = operation.getType() != StorageOperation.Type.MOVE
                             ? CopyList.unusedDirectory(changes.at(), random)
                             : "";
                     retire(

@@ -12,6 +12,7 @@ import dev.muster.api.Reason;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -19,6 +20,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -30,6 +32,8 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single faults of hosts and disks. {@link SimulatedDisks} checks after each step that no data is lost. */
 class DiskFaultsTest {
@@ -206,6 +210,34 @@ class DiskFaultsTest {
         cluster.work(standby().node);
         lose(standby());
         assertRunsAfterAdvice(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHomeThatIsBackBeforeTheNodeOfAnInterruptedPromotionKeepsItsData(boolean installed) {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        home.disconnect();
+        standby.silentUntil = Instant.MAX;
+        cluster.calls.promote(PromoteVolumeRequest.newBuilder().setName(VOLUME).build());
+        simulation.settle();
+        if (Works.of(cluster.state(), standby.node).getFirst().hasPrepare()) {
+            cluster.work(standby.node);
+        }
+        pass(installed ? 10 : 0);
+        assertThat(Works.of(cluster.state(), standby.node)).anyMatch(StorageWork::hasInstall);
+        standby.disconnect();
+
+        home.boot(home.disk);
+        assertRunsAfterAdvice(0);
+
+        standby.silentUntil = Instant.MIN;
+        standby.boot(standby.disk);
+        pass(60);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home.node);
+        assertThat(standby.disk.copies).doesNotContainKey(Place.of(VOLUME));
+        assertThat(NewestCopy.of(cluster.state(), disks.record()).isUsableStandby())
+                .isTrue();
     }
 
     @Test

@@ -81,7 +81,7 @@ public final class CopyList {
         return copies;
     }
 
-    /** The directory for what a failed restore has installed. That has old data under a new generation. */
+    /** The directory for what a failed restore or promotion has installed. That has old data under a new generation. */
     public static String unusedDirectory(Instant now, RandomGenerator random) {
         return now.getEpochSecond() + "-" + Ids.create(random) + UNUSED;
     }
