@@ -4,6 +4,7 @@ import dev.muster.host.ProgramFailure;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 
 /** Why a {@link StorageWork} has failed. The message is for users. */
 public final class WorkFailure extends RuntimeException {
@@ -22,6 +23,7 @@ public final class WorkFailure extends RuntimeException {
                         || failure instanceof ProgramFailure
                         || failure instanceof VolumeFailure
                         || failure instanceof RuntimeFailure
+                        || (failure instanceof FileSystemException file && file.getReason() != null)
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
     }
