@@ -58,7 +58,7 @@ final class CloneCheck {
         // Again afterwards: a VPN may have come up, and this host may have answered itself.
         if (finding.isEmpty() && addressMissing() && originalAnswers() && addressMissing()) {
             finding = "this host is a clone of node " + nodeId + " at " + Memberships.advertisedHost(membership)
-                    + ". To make it a new node, run 'muster swarm leave --force' here, and join again."
+                    + ". To make it a new node, run 'muster swarm leave --force' here, remove its copies of the volumes, and join again."
                     + " That does not affect the original";
         }
         return finding;

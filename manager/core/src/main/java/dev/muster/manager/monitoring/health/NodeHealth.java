@@ -103,12 +103,13 @@ public final class NodeHealth {
                 .map(NodeHost::getAddress)
                 .distinct()
                 .toList());
-        return Optional.of(Problems.of(
-                        Topic.CLONE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, "has a clone")
-                .setWhy("The node is at " + node.getStatus().getAddress()
-                        + ". The managers refuse another host with its identity, at " + others + ".")
-                .setFix("Switch the clone off, or run this on it and join it as a new node: muster swarm leave --force")
-                .build());
+        return Optional.of(
+                Problems.of(Topic.CLONE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, "has a clone")
+                        .setWhy("The node is at " + node.getStatus().getAddress()
+                                + ". The managers refuse another host with its identity, at " + others + ".")
+                        .setFix(
+                                "Switch the clone off, or make it a new node. Run this on it, remove its copies of the volumes, and join: muster swarm leave --force")
+                        .build());
     }
 
     static HealthProblem disk(ClusterState state, String nodeId, LowDisk disk) {

@@ -52,7 +52,7 @@ final class DispatcherStatus {
         return Status.ALREADY_EXISTS
                 .withDescription("this host (" + address + ") is a clone of node " + node.getId() + " at "
                         + node.getStatus().getAddress()
-                        + ". To make it a new node, run 'muster swarm leave --force' here, and join again."
+                        + ". To make it a new node, run 'muster swarm leave --force' here, remove its copies of the volumes, and join again."
                         + " That does not affect the original")
                 .asRuntimeException();
     }
