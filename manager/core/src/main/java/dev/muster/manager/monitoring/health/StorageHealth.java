@@ -117,7 +117,8 @@ public final class StorageHealth {
         var name = volume.getName();
         var host = volume.getHomeName();
         var removal = "run this on " + host + ": muster volume rm " + name;
-        // Only a user's choice gives the replica's present data its home a second time.
+        var back = "muster volume adopt " + name + " " + VolumeAdvice.reference(state, volume.getHome());
+        // If its present data was adopted, a return would lead in a circle.
         boolean chosen = state.volumeIndex()
                 .owned(name, volume.getLeftBy())
                 .filter(present -> present.getGeneration() > 1)
@@ -133,9 +134,9 @@ public final class StorageHealth {
                         + " has gone on without this data, on another node. No other replica gets it.")
                 .setFix(
                         chosen
-                                ? "Save what you need of it.\nThen " + removal
-                                : "Return the replica to it, which deletes nothing: muster volume adopt " + name + " "
-                                        + VolumeAdvice.reference(state, volume.getHome())
+                                ? "Save what you need of it.\nThen " + removal + "\nOr return the replica to it: "
+                                        + back
+                                : "Return the replica to it, which deletes nothing: " + back
                                         + "\nOr, if it is not needed, " + removal)
                 .build();
     }
