@@ -119,7 +119,11 @@ public final class BackupWorks {
         // No container is disturbed for a target that is away.
         var existing = restic.openAndList();
         for (var volume : work.getVolumesList()) {
-            report.addAllEarlier(earlier(existing, volume));
+            report.putEarlier(
+                    volume.getSeries(),
+                    StorageReport.Backups.newBuilder()
+                            .addAllBackups(earlier(existing, volume))
+                            .build());
         }
         for (var command : work.getBackup().getBeforeList()) {
             before.run(command);

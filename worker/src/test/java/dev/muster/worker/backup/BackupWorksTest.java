@@ -329,7 +329,9 @@ class BackupWorksTest {
 
         var second = lab.backup(volume("db").setExpected(first).setGeneration(9));
 
-        assertThat(second.getEarlierList()).map(VolumeBackup::getVersion).containsExactly(first);
+        assertThat(second.getEarlierOrThrow("db").getBackupsList())
+                .map(VolumeBackup::getVersion)
+                .containsExactly(first);
     }
 
     static boolean hasRestic() {

@@ -9,6 +9,7 @@ import dev.muster.api.StorageFailure;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageReport;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
@@ -215,7 +216,8 @@ record OperationResult(
             return;
         }
         DataGenerations.confirm(volume, version(volume));
-        for (var earlier : report.getEarlierList()) {
+        for (var earlier : report.getEarlierOrDefault(volume.getId(), StorageReport.Backups.getDefaultInstance())
+                .getBackupsList()) {
             if (DivergedCopies.notice(volume, earlier)) {
                 list(volume, earlier.toBuilder());
             }

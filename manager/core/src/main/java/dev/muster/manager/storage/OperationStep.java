@@ -78,9 +78,7 @@ public final class OperationStep {
         } else if (obstacle.isPresent()) {
             fail(obstacle.get());
         } else if (operation.getType() == StorageOperation.Type.RETIRE) {
-            if (operation.getStep() == Step.WAITING && !obstacles.keepsCopies()) {
-                step(operation.toBuilder(), Step.COPYING);
-            }
+            beginRetirement();
         } else if (operation.getStep() == Step.WAITING) {
             awaited.map(other -> Operations.title(state, other))
                     .or(obstacles::runningPreStart)
@@ -90,6 +88,20 @@ public final class OperationStep {
             obstacles.runningPreStart().ifPresentOrElse(this::await, this::stopTasks);
         } else if (operation.getStep() == Step.STARTING) {
             awaitTasks();
+        }
+    }
+
+    private void beginRetirement() {
+        if (operation.getStep() != Step.WAITING) {
+            return;
+        }
+        if (operation.getRetire().getStandby()
+                && Operations.records(state, operation).stream()
+                        .anyMatch(volume -> volume.getStandby().getNodeId().equals(operation.getTo()))) {
+            // The node's report has brought its copy back into the record.
+            changes.delete(operation);
+        } else if (!obstacles.keepsCopies()) {
+            step(operation.toBuilder(), Step.COPYING);
         }
     }
 
@@ -105,6 +117,9 @@ public final class OperationStep {
     private StorageOperation.Builder ordered(StorageOperation.Builder next, boolean holding) {
         for (var volume : next.getVolumesBuilderList()) {
             var before = state.volumes().get(volume.getId());
+            if (before != null && before.hasDivergence()) {
+                volume.clearKeep();
+            }
             if (before == null || operation.getType() == StorageOperation.Type.PRUNE) {
                 continue;
             }

@@ -101,13 +101,20 @@ public final class Operations {
             RetireWork.Builder work,
             ChangeSetBuilder changes,
             RandomGenerator random) {
-        if (state.node(nodeId).isPresent()) {
-            boolean unheard = OperationObstacles.mayHaveNews(state, nodeId);
+        if (state.node(nodeId).isEmpty()) {
+            return;
+        }
+        boolean waits = OperationObstacles.mayHaveNews(state, nodeId)
+                || volumes.stream()
+                        .flatMap(one -> Stream.ofNullable(state.volumes().get(one.getId())))
+                        .anyMatch(Volume::hasDivergence);
+        // Each volume waits for reasons of its own.
+        for (var some : waits ? volumes.stream().map(List::of).toList() : List.of(volumes)) {
             changes.create(of(StorageOperation.Type.RETIRE, List.of(), random, changes.at())
-                    .addAllVolumes(volumes)
+                    .addAllVolumes(some)
                     .setTo(nodeId)
                     .setRetire(work)
-                    .setStep(unheard ? StorageOperation.Step.WAITING : StorageOperation.Step.COPYING)
+                    .setStep(waits ? StorageOperation.Step.WAITING : StorageOperation.Step.COPYING)
                     .build());
         }
     }

@@ -4,91 +4,32 @@ import static dev.muster.manager.storage.SimulatedDisks.MEMBERS;
 import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.AdoptVolumeRequest;
-import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.Reason;
-import dev.muster.api.RestoreVolumeRequest;
-import dev.muster.api.ServiceSpec;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.api.Timestamps;
-import dev.muster.api.VolumeBackup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.NewestCopy;
-import dev.muster.manager.service.volume.VolumeAdvice;
-import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single faults of hosts and disks. {@link SimulatedDisks} checks after each step that no data is lost. */
-class DiskFaultsTest {
-    private final StorageCluster cluster = new StorageCluster(1);
-    private final Simulation simulation = cluster.simulation;
-    private final SimulatedDisks disks = new SimulatedDisks(cluster);
-    private final SplittableRandom random = new SplittableRandom(1);
-    private final HostFaults faults = new HostFaults(cluster, disks, random);
-
-    private void pass(int seconds) {
-        disks.pass(seconds, random);
-    }
-
-    private static ServiceSpec.Builder database(String standby) {
-        return StorageCluster.mounting(Specs.replicated("db", 1), VOLUME, Map.of("muster.standby", standby));
-    }
-
-    /** Returns the home. */
-    private SimulatedHost deploy(ServiceSpec.Builder spec) {
-        pass(1);
-        simulation.create(spec);
-        pass(30);
-        return disks.host(cluster.task("db").getNodeId()).orElseThrow();
-    }
-
-    private SimulatedHost standby() {
-        return disks.host(disks.record().getStandby().getNodeId()).orElseThrow();
-    }
-
-    private void removeService() {
-        simulation.remove("db");
-        pass(5);
-    }
+/** Single faults of hosts and disks. */
+class DiskFaultsTest extends DiskScenario {
 
     private void lose(SimulatedHost host) {
         host.disconnect();
         disks.hosts.remove(host);
-    }
-
-    private void backUp() {
-        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName(VOLUME).build());
-        pass(15);
-    }
-
-    private void assertRunsAfterAdvice(int steps) {
-        var journal = new ArrayList<String>();
-        pass(60);
-        for (int step = 0; step < steps; step++) {
-            new AdvisedOperator(cluster, disks, journal).follow("db");
-            pass(60);
-        }
-        assertThat(simulation.tasks("db"))
-                .as("%s", journal)
-                .anyMatch(task ->
-                        TaskStates.runs(task) && disks.host(task.getNodeId()).isPresent());
     }
 
     @Test
@@ -257,112 +198,6 @@ class DiskFaultsTest {
         assertThat(disks.record().getVersion().getId()).isNotIn("", deleted);
     }
 
-    private void makeAnew(SimulatedHost home) {
-        removeService();
-        home.disk.remove(VOLUME);
-        disks.promised(VOLUME).clear();
-        deploy(database("10s"));
-    }
-
-    @Test
-    void restoredManagersAdviseAVolumeThatWasMadeAnew() {
-        var home = deploy(database("10s"));
-        faults.snapshot();
-        makeAnew(home);
-        var newer = disks.record().getVersion().getId();
-        faults.restoreManagers(() -> pass(1));
-        assertThat(advice().ways().getFirst().action()).isEqualTo(VolumeAdvice.Action.ADOPT);
-        assertRunsAfterAdvice(1);
-        assertThat(disks.record().getVersion().getId()).isEqualTo(newer);
-    }
-
-    @Test
-    void restoredManagersDoNotUndoAMoveThatHasEndedSince() {
-        var home = deploy(database("10s"));
-        var target = disks.host(cluster.other(home.node, standby().node)).orElseThrow();
-        cluster.move(VOLUME, target.node);
-        simulation.settle();
-        faults.snapshot();
-        pass(60);
-        faults.restoreManagers(() -> {});
-        pass(30);
-        assertThat(target.disk.copies).containsKey(Place.of(VOLUME));
-        assertRunsAfterAdvice(1);
-    }
-
-    @Test
-    void aNewerCopyStaysHoweverLateItsNodeReturnsToRestoredManagers() {
-        var home = deploy(database("10s"));
-        var standby = standby();
-        faults.snapshot();
-        pass(40);
-        standby.disconnect();
-        faults.oldDisk(home);
-        faults.restoreManagers(() -> {});
-        pass(1300);
-        var newer = Map.copyOf(standby.disk.copies);
-
-        standby.connect();
-        standby().disconnect();
-        pass(400);
-
-        assertThat(standby.disk.copies).isEqualTo(newer);
-        assertThat(advice().cause()).startsWith("lacks writes that " + standby.node + " has");
-        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
-                .setName(VOLUME)
-                .setNode(home.node)
-                .build());
-        assertThat(adoption.getWarnings(0)).endsWith("They may be deleted after a day");
-        pass(40);
-        assertThat(standby()).isSameAs(standby);
-        assertThat(standby.disk.copies.values()).containsAll(newer.values());
-    }
-
-    @Test
-    void restoredManagersFindALaterBackupWithTheirNextOne() {
-        var home = deploy(database("1h"));
-        faults.snapshot();
-        backUp();
-        var later = disks.record().getBackups(0);
-        faults.oldDisk(home);
-        faults.restoreManagers(() -> {});
-
-        backUp();
-        backUp();
-
-        assertThat(disks.record().getBackupsList())
-                .hasSize(3)
-                .map(VolumeBackup::getSnapshot)
-                .startsWith(later.getSnapshot());
-        assertThat(advice().ways().getFirst().command())
-                .matches("muster volume restore shop_data --at " + StorageOperations.time(later.getAt())
-                        + " --as shop_data-20260101-\\d{6}");
-        assertThat(cluster.calls
-                        .restore(RestoreVolumeRequest.newBuilder()
-                                .setName(VOLUME)
-                                .setAt(Timestamps.of(simulation.now()))
-                                .build())
-                        .getWarningsList())
-                .anyMatch(warning -> warning.contains("without the writes that only the backup"));
-    }
-
-    @Test
-    void theWritesOfATaskOnOutdatedDataAreSavedFirst() {
-        var home = deploy(database("10s"));
-        faults.snapshot();
-        pass(40);
-        var standby = standby();
-        standby.disconnect();
-        disks.host(cluster.other(home.node, standby.node)).orElseThrow().disconnect();
-        faults.oldDisk(home);
-        faults.restoreManagers(() -> {});
-        pass(30);
-
-        standby.connect();
-
-        assertThat(advice().ways().getFirst().text()).startsWith("first save what its running task has written");
-    }
-
     @Test
     void aFloodOfOldCopiesDoesNotHideAMissingVolume() {
         var home = deploy(database("1h"));
@@ -374,10 +209,6 @@ class DiskFaultsTest {
         home.boot(disk);
 
         assertThat(advice().cause()).isEqualTo("is missing on " + home.node);
-    }
-
-    private VolumeAdvice advice() {
-        return VolumeAdvice.of(cluster.state(), disks.record()).orElseThrow();
     }
 
     private SimulatedHost deployMembers() {

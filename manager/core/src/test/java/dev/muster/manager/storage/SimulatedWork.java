@@ -114,7 +114,8 @@ final class SimulatedWork {
         var copy = advance(host, volume);
         disks.backups
                 .descendingMap()
-                .forEach((at, earlier) -> report.addEarlier(backup(at).setVersion(earlier.version())));
+                .forEach((at, earlier) -> report.putEarlierBuilderIfAbsent(volume.getSeries())
+                        .addBackups(backup(at).setVersion(earlier.version())));
         disks.backups.put(now, copy);
         disks.unlisted.add(now);
         report.putVersions(volume.getName(), copy.version());

@@ -331,12 +331,10 @@ final class DuePass {
                         List.of()));
     }
 
-    /** While data has diverged, and for a day after a restore or a promotion, all backups stay:  they may have writes that later ones lack. */
+    /** For a day after a restore or a promotion all backups stay:  they may have writes that later ones lack. */
     private Volume forPruning(Volume volume) {
         boolean recent = volume.getGeneration() > 1
                 && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
-        return recent || volume.hasDivergence()
-                ? volume.toBuilder().clearPolicy().build()
-                : volume;
+        return recent ? volume.toBuilder().clearPolicy().build() : volume;
     }
 }

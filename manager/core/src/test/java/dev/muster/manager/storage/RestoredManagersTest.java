@@ -1,0 +1,172 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.AdoptVolumeRequest;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeBackup;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The managers return with a state that is older than some disks and backups. */
+class RestoredManagersTest extends DiskScenario {
+    @Test
+    void restoredManagersAdviseAVolumeThatWasMadeAnew() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        makeAnew(home);
+        var newer = disks.record().getVersion().getId();
+        faults.restoreManagers(() -> pass(1));
+        assertThat(advice().ways().getFirst().action()).isEqualTo(VolumeAdvice.Action.ADOPT);
+        assertRunsAfterAdvice(1);
+        assertThat(disks.record().getVersion().getId()).isEqualTo(newer);
+    }
+
+    @Test
+    void restoredManagersDoNotUndoAMoveThatHasEndedSince() {
+        var home = deploy(database("10s"));
+        var target = disks.host(cluster.other(home.node, standby().node)).orElseThrow();
+        cluster.move(VOLUME, target.node);
+        simulation.settle();
+        faults.snapshot();
+        pass(60);
+        faults.restoreManagers(() -> {});
+        pass(30);
+        assertThat(target.disk.copies).containsKey(Place.of(VOLUME));
+        assertRunsAfterAdvice(1);
+    }
+
+    @Test
+    void aNewerCopyStaysHoweverLateItsNodeReturnsToRestoredManagers() {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        faults.snapshot();
+        pass(40);
+        standby.disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        pass(1300);
+        var newer = Map.copyOf(standby.disk.copies);
+
+        standby.connect();
+        standby().disconnect();
+        pass(400);
+
+        assertThat(standby.disk.copies).isEqualTo(newer);
+        assertThat(advice().cause()).startsWith("lacks writes that " + standby.node + " has");
+        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
+                .setName(VOLUME)
+                .setNode(home.node)
+                .build());
+        assertThat(adoption.getWarnings(0)).endsWith("They may be deleted after a day");
+        pass(40);
+        assertThat(standby()).isSameAs(standby);
+        assertThat(standby.disk.copies.values()).containsAll(newer.values());
+    }
+
+    @Test
+    void restoredManagersFindALaterBackupWithTheirNextOne() {
+        var home = deploy(database("1h"));
+        faults.snapshot();
+        backUp();
+        var later = disks.record().getBackups(0);
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+
+        backUp();
+        backUp();
+
+        assertThat(disks.record().getBackupsList())
+                .hasSize(3)
+                .map(VolumeBackup::getSnapshot)
+                .startsWith(later.getSnapshot());
+        assertThat(advice().ways().getFirst().command())
+                .matches("muster volume restore shop_data --at " + StorageOperations.time(later.getAt())
+                        + " --as shop_data-20260101-\\d{6}");
+        assertThat(cluster.calls
+                        .restore(RestoreVolumeRequest.newBuilder()
+                                .setName(VOLUME)
+                                .setAt(Timestamps.of(simulation.now()))
+                                .build())
+                        .getWarningsList())
+                .anyMatch(warning -> warning.contains("without the writes that only the backup"));
+    }
+
+    @Test
+    void theWritesOfATaskOnOutdatedDataAreSavedFirst() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        pass(40);
+        var standby = standby();
+        standby.disconnect();
+        disks.host(cluster.other(home.node, standby.node)).orElseThrow().disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        pass(30);
+
+        standby.connect();
+
+        assertThat(advice().ways().getFirst().text()).startsWith("first save what its running task has written");
+    }
+
+    @Test
+    void aPruningThatHasWaitedSparesTheBackupThatWasJustFound() {
+        var home =
+                deploy(StorageCluster.mounting(Specs.replicated("db", 1), VOLUME, Map.of("muster.backup", "@yearly")));
+        faults.snapshot();
+        backUp();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        var pruning = Operations.of(StorageOperation.Type.PRUNE, List.of(disks.record()), random, simulation.now())
+                .setTo(home.node);
+        assertThat(pruning.getVolumes(0).getKeepMap()).isNotEmpty();
+        backUp();
+
+        simulation.put(pruning.build());
+        simulation.settle();
+
+        assertThat(cluster.state()
+                        .operations()
+                        .get(pruning.getId())
+                        .getVolumes(0)
+                        .getKeepMap())
+                .isEmpty();
+    }
+
+    @Test
+    void aDivergedCopyThatWasToBeRetiredCanBePromoted() {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        faults.snapshot();
+        pass(40);
+        standby.disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        simulation.update("db", _ -> StorageCluster.mounting(Specs.replicated("db", 1), VOLUME, Map.of()));
+        backUp();
+        pass(330);
+        assertThat(disks.record().hasStandby()).isFalse();
+        standby.connect();
+        pass(10);
+
+        disks.announce(
+                cluster.calls.promote(PromoteVolumeRequest.newBuilder()
+                        .setName(VOLUME)
+                        .setForce(true)
+                        .build()),
+                new BitSet());
+        pass(40);
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(standby.node);
+    }
+}
