@@ -47,7 +47,10 @@
     content = @`
       <p>${name} stays as it is, and its tasks keep running.</p>
       @template.backupChoice(copies = copies)
-      <label>Name of the new volume <input name="as" placeholder="NAME" autocomplete="off" required></label>
+      <label>
+        Name of the new volume
+        <input name="as" value="${copies.savedName()}" placeholder="NAME" autocomplete="off" required>
+      </label>
     `)
 @endif
 @if(copies.offers().move())

@@ -301,7 +301,10 @@ class VolumeIdentityTest {
         assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.STARTING);
         assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.DONE);
         assertThat(running("db")).containsExactly("node1", "node2");
-        assertThat(problems()).startsWith("WARNING was left behind on node3", "Save what you need of it.");
+        assertThat(problems())
+                .startsWith(
+                        "WARNING was left behind on node3",
+                        "Save what you need of it, and then run this on node3: muster volume rm " + MEMBERS);
 
         disks.host("node3").orElseThrow().disk.remove(MEMBERS);
         pass();

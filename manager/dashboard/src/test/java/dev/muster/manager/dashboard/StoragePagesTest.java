@@ -334,7 +334,9 @@ class StoragePagesTest {
 
         assertThat(page(""))
                 .containsSubsequence("lacks writes", "Restore as a new volume…", "Go on with what elm has…");
-        assertThat(page("volumes/db")).containsPattern("selected>[^<]*with the missing writes");
+        assertThat(page("volumes/db"))
+                .containsPattern("selected>[^<]*with the missing writes")
+                .contains("name=\"as\" value=\"db-20");
     }
 
     @Test

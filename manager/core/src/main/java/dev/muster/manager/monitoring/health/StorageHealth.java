@@ -134,7 +134,7 @@ public final class StorageHealth {
                         + " has gone on without this data, on another node. No other replica gets it.")
                 .setFix(
                         chosen
-                                ? "Save what you need of it.\nThen " + removal + "\nOr return the replica to it: "
+                                ? "Save what you need of it, and then " + removal + "\nOr return the replica to it: "
                                         + back
                                 : "Return the replica to it, which deletes nothing: " + back
                                         + "\nOr, if it is not needed, " + removal)

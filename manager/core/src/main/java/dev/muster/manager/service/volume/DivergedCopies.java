@@ -96,6 +96,14 @@ public final class DivergedCopies {
         return newest;
     }
 
+    /** The name of the new volume into which the user is advised to restore a backup; empty if no backup has diverged. */
+    public static String savedName(Volume volume) {
+        var time = StorageOperations.time(volume.getDivergence().getBackupAt());
+        return volume.getDivergence().hasBackupAt()
+                ? volume.getName() + "-" + time.replaceAll("[-:Z]", "").replace('T', '-')
+                : "";
+    }
+
     /** Where the newest one is, such as "node-3" or "the backup of 2026-01-02T03:00:00Z". */
     public static String text(ClusterState state, Volume volume) {
         var newest = volume.getDivergence();

@@ -97,7 +97,10 @@ final class WaysOut {
         if (check == DataCheck.OLDER
                 && VolumeRecords.users(state, List.of(volume.getName()), volume.getHome()).stream()
                         .anyMatch(TaskStates::runs)) {
-            repair(volume.getHome(), "first save what its running task has written on " + home + ", which no copy has");
+            repair(
+                    volume.getHome(),
+                    "first save what its running task has written on " + home
+                            + ", which no copy has, for example with a dump or `muster cp`");
         }
         if (elsewhere()) {
             if (ways.getLast().nodeId().equals(volume.getHome())) {
@@ -138,10 +141,7 @@ final class WaysOut {
         var restore = "restore " + volume.getName()
                 + (VolumeRecords.isSingle(volume) ? "" : " --node " + reference(volume.getHome())) + " --at "
                 + StorageOperations.time(other.getBackupAt());
-        var saved = volume.getName() + "-"
-                + StorageOperations.time(other.getBackupAt())
-                        .replaceAll("[-:Z]", "")
-                        .replace('T', '-');
+        var saved = DivergedCopies.savedName(volume);
         if (!other.hasBackupAt()) {
             repair(
                     other.getNodeId(),

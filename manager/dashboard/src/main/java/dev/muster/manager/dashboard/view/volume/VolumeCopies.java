@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.view.VolumeWay;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -47,6 +48,7 @@ import java.util.function.BiConsumer;
  * @param destinations some of the nodes to which it may move
  * @param newest which of two copies is newer, as a sentence; empty unless the data is unusable and there are both
  * @param gaps the directories that its copies lack, as sentences
+ * @param savedName the advised name for a restore into a new volume; usually empty
  */
 public record VolumeCopies(
         String id,
@@ -64,7 +66,8 @@ public record VolumeCopies(
         String companions,
         List<String> destinations,
         String newest,
-        List<String> gaps) {
+        List<String> gaps,
+        String savedName) {
     private static final int MAX_OPERATIONS = 20;
     private static final int MAX_DESTINATIONS = 100;
 
@@ -189,7 +192,8 @@ public record VolumeCopies(
                 ways.isEmpty() || volume.hasDivergence() ? "" : PageText.of(newest(NewestCopy.of(state, volume))),
                 CopyGap.of(group, volume.getName()).stream()
                         .map(gap -> Words.sentence(gap.warning()))
-                        .toList());
+                        .toList(),
+                DivergedCopies.savedName(volume));
     }
 
     private static String newest(NewestCopy copies) {
