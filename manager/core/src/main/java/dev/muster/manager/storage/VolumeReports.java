@@ -155,7 +155,7 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
             }
         }
         if (!volume.getHome().equals(nodeId)) {
-            DivergedCopies.notice(next, found);
+            DivergedCopies.notice(state, next, found);
         }
         if (!next.build().equals(volume)) {
             changes.update(next.build());

@@ -4,6 +4,7 @@ import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AdoptVolumeRequest;
+import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
@@ -17,6 +18,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The managers return with a state that is older than some disks and backups. */
 class RestoredManagersTest extends DiskScenario {
@@ -72,6 +75,78 @@ class RestoredManagersTest extends DiskScenario {
         pass(40);
         assertThat(standby()).isSameAs(standby);
         assertThat(standby.disk.copies.values()).containsAll(newer.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, lacks", "300, may lack"})
+    void aNewerCopyStaysHoweverManyLeadersFollow(int leaders, String verb) {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        faults.snapshot();
+        pass(40);
+        standby.disconnect();
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> {});
+        pass(320);
+        changeLeaders(leaders, home);
+        var newer = Map.copyOf(standby.disk.copies);
+
+        standby.connect();
+        pass(30);
+
+        assertThat(standby.disk.copies).isEqualTo(newer);
+        assertThat(advice().cause()).startsWith(verb + " writes that " + standby.node + " has");
+    }
+
+    @Test
+    void aNewerCopyStaysIfTheHomeAndTheManagersWereRestoredWithTheirMemory() {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        var saved = cluster.state();
+        faults.snapshot();
+        pass(40);
+        var newer = Map.copyOf(standby.disk.copies);
+        standby.frozen = true;
+        home.disk = home.snapshot.snapshot();
+        simulation.restore(saved);
+        disks.managersRestored();
+        pass(15);
+        standby.disconnect();
+        pass(1300);
+
+        standby.frozen = false;
+        standby.connect();
+        pass(30);
+
+        assertThat(standby.disk.copies).isEqualTo(newer);
+        assertThat(advice().cause()).startsWith("lacks writes that " + standby.node + " has");
+    }
+
+    @Test
+    void knownCopiesDoNotDivergeHoweverManyLeadersFollow() {
+        var home = deploy(database("10s"));
+        changeLeaders(1, home);
+        backUp();
+        var standby = standby();
+        standby.disconnect();
+        pass(320);
+        changeLeaders(300, home);
+
+        standby.disk.copies.remove(Place.standby(VOLUME, 0));
+        standby.connect();
+        backUp();
+
+        assertThat(VolumeAdvice.of(cluster.state(), disks.record())).isEmpty();
+        assertThat(disks.record().getSkippedCount()).isLessThan(300);
+    }
+
+    /** A copy follows each. */
+    private void changeLeaders(int times, SimulatedHost home) {
+        for (int i = 0; i < times; i++) {
+            simulation.nodeState(home.node, NodeState.NODE_UNKNOWN);
+            home.connect();
+            pass(15);
+        }
     }
 
     @Test

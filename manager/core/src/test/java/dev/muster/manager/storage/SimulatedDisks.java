@@ -119,7 +119,7 @@ final class SimulatedDisks {
     void pass(int seconds, RandomGenerator random) {
         for (int second = 0; second < seconds; second++) {
             cluster.simulation.run(Duration.ofSeconds(1));
-            hosts.stream().filter(SimulatedHost::isUp).forEach(host -> host.work(this, random));
+            hosts.stream().filter(host -> host.isUp() && !host.frozen).forEach(host -> host.work(this, random));
         }
         cluster.simulation.settle();
     }

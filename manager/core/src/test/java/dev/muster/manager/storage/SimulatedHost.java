@@ -59,6 +59,9 @@ final class SimulatedHost {
 
     Instant silentUntil = Instant.MIN;
 
+    /** Whether it does nothing, although the managers may take it for ready. */
+    boolean frozen;
+
     /** Whether it has more volumes than a report takes. */
     boolean cut;
 

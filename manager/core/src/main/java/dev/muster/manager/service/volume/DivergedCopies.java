@@ -1,7 +1,7 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
-import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
@@ -10,6 +10,8 @@ import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeOrBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,75 +19,97 @@ import java.util.stream.Stream;
  * copy has a generation that these managers have skipped. Pure.
  */
 public final class DivergedCopies {
-    /** So many ranges are kept in which the home was away, and as many others. */
-    private static final int MAX_RANGES = 24;
+    /** The nodes that are up report long before so many further copies are made. */
+    private static final int MAX_REGULAR = 24;
+
+    /** About 5 kB. Older ones are merged, which may ask a user needlessly, but forgets nothing. */
+    private static final int MAX_INTERRUPTED = 256;
 
     private DivergedCopies() {}
 
-    /** Remembers the range below a new generation. Regular copies do not push out the ranges in which the home was away. */
+    /** Remembers the range below a new generation. */
     static void noteSkipped(ClusterState state, Volume.Builder volume, long next) {
         long last = Math.max(volume.getIssued(), volume.getVersion().getGeneration());
         if (volume.getIssued() == 0 || next <= last + 1) {
             return;
         }
-        var since = state.node(volume.getHome())
-                .orElse(Node.getDefaultInstance())
-                .getStatus()
-                .getSince();
-        boolean away = Timestamps.instant(since).isAfter(DataGenerations.time(last));
-        var alike = volume.getSkippedList().stream()
-                .filter(range -> range.getHomeWasAway() == away)
-                .toList();
-        if (alike.size() >= MAX_RANGES) {
-            volume.removeSkipped(volume.getSkippedList().indexOf(alike.getFirst()));
+        boolean interrupted = Stream.of(volume.getHome(), volume.getStandby().getNodeId())
+                .flatMap(id -> state.node(id).stream())
+                .anyMatch(node -> Timestamps.instant(node.getStatus().getSince()).isAfter(DataGenerations.time(last)));
+        if (interrupted && volume.getSkippedCount() > 0) {
+            // Managers that were restored with their memory notice the absence only after an order.
+            volume.getSkippedBuilder(volume.getSkippedCount() - 1).setInterrupted(true);
         }
-        volume.addSkipped(
-                Volume.Skipped.newBuilder().setAbove(last).setBelow(next).setHomeWasAway(away));
+        volume.addSkippedBuilder().setAbove(last).setBelow(next).setInterrupted(interrupted);
+
+        var regular = positions(volume, false);
+        if (regular.length > MAX_REGULAR) {
+            volume.removeSkipped(regular[0]);
+        }
+        for (var old = positions(volume, true); old.length > MAX_INTERRUPTED; old = positions(volume, true)) {
+            volume.getSkippedBuilder(old[0])
+                    .setBelow(volume.getSkipped(old[1]).getBelow())
+                    .setMerged(true);
+            volume.removeSkipped(old[1]);
+        }
     }
 
-    private static boolean isSkipped(VolumeOrBuilder volume, DataVersion version) {
+    private static int[] positions(VolumeOrBuilder volume, boolean interrupted) {
+        return IntStream.range(0, volume.getSkippedCount())
+                .filter(i -> volume.getSkipped(i).getInterrupted() == interrupted)
+                .toArray();
+    }
+
+    /** @param known whether the managers have heard of this copy before, which is enough for a merged range */
+    private static Optional<Volume.Divergence.Builder> judge(
+            VolumeOrBuilder volume, DataVersion version, boolean known) {
         long generation = version.getGeneration();
-        return volume.getVersion().getId().equals(version.getId())
-                && volume.getSkippedList().stream()
-                        .anyMatch(range -> generation > range.getAbove() && generation < range.getBelow());
+        if (!volume.getVersion().getId().equals(version.getId())) {
+            return Optional.empty();
+        }
+        return volume.getSkippedList().stream()
+                .filter(range -> generation > range.getAbove() && generation < range.getBelow())
+                .filter(range -> !(known && range.getMerged()))
+                .findFirst()
+                .map(range ->
+                        Volume.Divergence.newBuilder().setGeneration(generation).setUncertain(range.getMerged()));
+    }
+
+    private static Stream<DataVersion> versions(ReportedVolume found) {
+        return Stream.concat(Stream.of(found.getVersion()), found.getStandbyMap().values().stream());
     }
 
     /** Whether the node has such a copy. Nothing but a user's command may then touch it. */
     public static boolean areOn(ClusterState state, Volume volume, String nodeId) {
-        return volume.getDivergence().getNodeId().equals(nodeId)
-                || (volume.hasDivergence()
-                        && newest(volume, state.volumeIndex().reported(volume.getName(), nodeId)) > 0);
+        return volume.hasDivergence()
+                && (volume.getDivergence().getNodeId().equals(nodeId)
+                        || versions(state.volumeIndex().reported(volume.getName(), nodeId))
+                                .anyMatch(version ->
+                                        judge(volume, version, false).isPresent()));
     }
 
-    /** 0 if the node has no skipped generation. */
-    private static long newest(VolumeOrBuilder volume, ReportedVolume found) {
-        return Stream.concat(Stream.of(found.getVersion()), found.getStandbyMap().values().stream())
-                .filter(version -> isSkipped(volume, version))
-                .mapToLong(DataVersion::getGeneration)
-                .max()
-                .orElse(0);
-    }
-
-    /** Looks at the report of a node other than the home. */
-    public static void notice(Volume.Builder volume, ReportedVolume found) {
-        record(
-                volume,
-                Volume.Divergence.newBuilder().setNodeId(found.getNodeId()).setGeneration(newest(volume, found)));
-        if (!volume.hasStandby() || volume.getStandby().getNodeId().equals(found.getNodeId())) {
-            CopyList.newestStandby(found, volume.getVersion().getId())
-                    .filter(copy -> isSkipped(volume, copy.getVersion()))
-                    .ifPresent(copy -> volume.setStandby(copy.toBuilder().setReplaced(true)));
+    /** Looks at the new report of a node other than the home. */
+    public static void notice(ClusterState state, Volume.Builder volume, ReportedVolume found) {
+        var before = state.volumeIndex().reported(found.getName(), found.getNodeId());
+        var standby = CopyList.newestStandby(found, volume.getVersion().getId());
+        for (var version : versions(found).toList()) {
+            boolean known = versions(before).anyMatch(one -> DataCheck.of(version, one) == DataCheck.OK);
+            judge(volume, version, known).ifPresent(copy -> record(volume, copy.setNodeId(found.getNodeId())));
+        }
+        if (standby.isPresent()
+                && volume.hasDivergence()
+                && judge(volume, standby.get().getVersion(), false).isPresent()
+                && (!volume.hasStandby() || volume.getStandby().getNodeId().equals(found.getNodeId()))) {
+            volume.setStandby(standby.get().toBuilder().setReplaced(true));
         }
     }
 
     /** Looks at a backup at the target. Returns whether it has become the newest of these copies. */
     public static boolean notice(Volume.Builder volume, VolumeBackup backup) {
-        return isSkipped(volume, backup.getVersion())
-                && record(
-                        volume,
-                        Volume.Divergence.newBuilder()
-                                .setBackupAt(backup.getAt())
-                                .setGeneration(backup.getVersion().getGeneration()));
+        boolean known =
+                volume.getBackupsList().stream().anyMatch(one -> one.getSnapshot().equals(backup.getSnapshot()));
+        var copy = judge(volume, backup.getVersion(), known);
+        return copy.isPresent() && record(volume, copy.get().setBackupAt(backup.getAt()));
     }
 
     private static boolean record(Volume.Builder volume, Volume.Divergence.Builder found) {

@@ -122,9 +122,7 @@ final class WaysOut {
             }
         }
         if (found.hasVersion()) {
-            adopt(
-                    volume.getHome(),
-                    "or go on with " + (check == DataCheck.EMPTIED ? "the empty volume" : "what " + home + " has"));
+            adopt(volume.getHome(), "or go on with what " + (check == DataCheck.EMPTIED ? "is left on " + home : home + " has"));
         } else {
             add(
                     Action.FORGET,
@@ -167,8 +165,11 @@ final class WaysOut {
                     "or use " + CopyList.text(state, volume.getStandby()),
                     "promote --force " + volume.getName());
         }
-        return advice("lacks writes that " + DivergedCopies.text(state, volume)
-                + " has, from before the managers were restored");
+        var writes = " writes that " + DivergedCopies.text(state, volume) + " has, ";
+        return advice(
+                other.getUncertain()
+                        ? "may lack" + writes + "if the managers were ever restored"
+                        : "lacks" + writes + "from before the managers were restored");
     }
 
     VolumeAdvice readOnly() {
