@@ -9,6 +9,7 @@ import dev.muster.host.Program;
 import dev.muster.host.RunningProgram;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.volume.SeparateDisks;
 import dev.muster.worker.volume.VolumeInventory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,11 +102,21 @@ final class VolumeReader {
                 last);
     }
 
-    private TransferPass synced(TransferPass.Builder pass, boolean last) throws InterruptedException {
+    private TransferPass synced(TransferPass.Builder pass, boolean last) throws IOException, InterruptedException {
+        if (last) {
+            return pass.build();
+        }
+        var directories =
+                pass.getVolumesMap().keySet().stream().map(layout::volume).toList();
         // A read-only disk has nothing to write, and may refuse to try.
-        if (!last
-                && !pass.getVolumesMap().keySet().stream().map(layout::volume).allMatch(VolumeInventory::isReadOnly)) {
+        if (!directories.stream().allMatch(VolumeInventory::isReadOnly)) {
             disk.sync();
+        }
+        for (var directory : directories) {
+            if (SeparateDisks.has(directory)) {
+                var content = directory.resolve(StorageLayout.CONTENT).toString();
+                var _ = new Program("sync", "-f", content).run();
+            }
         }
         return pass.build();
     }

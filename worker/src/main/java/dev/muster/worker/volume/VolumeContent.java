@@ -29,7 +29,7 @@ final class VolumeContent {
             if (!isEmpty(content)) {
                 return;
             }
-            if (inPlace) {
+            if (inPlace || SeparateDisks.has(content.resolveSibling("."))) {
                 filler.fill(content);
                 return;
             }

@@ -42,6 +42,8 @@ public final class VolumeInventory {
     /** Beside the content: in which boot, and in which directory, files were last seen. */
     private static final String SEEN = "files-seen";
 
+    private static final String SEPARATE = " on a separate disk";
+
     private final Path root;
     private final String boot;
     /** All volumes are looked at every few seconds, so each one's options are parsed only once. */
@@ -115,13 +117,24 @@ public final class VolumeInventory {
 
     private Content content(Path directory) throws IOException {
         var content = directory.resolve(LocalVolumes.CONTENT);
-        if (!Files.notExists(content) && !VolumeContent.isEmpty(content)) {
+        var seen = seen(directory);
+        if (seen.orElse("").endsWith(SEPARATE) && !SeparateDisks.has(directory)) {
+            // The mount may have hidden older files.
+            return Content.EMPTIED;
+        }
+        if (!Files.notExists(content) && hasFiles(content)) {
             return Content.FILLED;
         }
-        var seen = seen(directory);
         return seen.isEmpty() || (Files.exists(content) && seen.get().equals(sighting(directory)))
                 ? Content.EMPTY
                 : Content.EMPTIED;
+    }
+
+    /** A new file system has only that directory. */
+    private static boolean hasFiles(Path content) throws IOException {
+        try (var entries = Files.list(content)) {
+            return entries.anyMatch(entry -> !entry.endsWith("lost+found"));
+        }
     }
 
     private static Optional<String> seen(Path directory) throws IOException {
@@ -135,7 +148,8 @@ public final class VolumeInventory {
     private String sighting(Path directory) throws IOException {
         return boot + " "
                 + Files.readAttributes(directory.resolve(LocalVolumes.CONTENT), BasicFileAttributes.class)
-                        .fileKey();
+                        .fileKey()
+                + (SeparateDisks.has(directory) ? SEPARATE : "");
     }
 
     /** Notes whether the volume has files, so that a later boot can tell a missing mount from a volume that was emptied on purpose. */
@@ -147,6 +161,7 @@ public final class VolumeInventory {
             } else if (volume.getContent() == Content.FILLED) {
                 var sighting = sighting(directory);
                 if (!seen(directory).equals(Optional.of(sighting)) && content(directory) == Content.FILLED) {
+                    SeparateDisks.markIfNew(directory, look(volume.getName()).getVersion());
                     AtomicFiles.replaceWithoutSync(directory.resolve(SEEN), sighting.getBytes(UTF_8));
                 }
             }

@@ -27,15 +27,16 @@ public final class VolumeVersions {
     }
 
     static DataVersion of(String id, Path directory) throws IOException {
+        return DataVersion.newBuilder()
+                .setId(id)
+                .setGeneration(SeparateDisks.generation(directory, id).orElse(stored(directory)))
+                .build();
+    }
+
+    private static long stored(Path directory) throws IOException {
         var file = directory.resolve(GENERATION);
         try {
-            return DataVersion.newBuilder()
-                    .setId(id)
-                    .setGeneration(
-                            Files.exists(file)
-                                    ? Long.parseLong(Files.readString(file).strip())
-                                    : 0)
-                    .build();
+            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
         } catch (NumberFormatException e) {
             throw new IOException(file + " is damaged", e);
         }
@@ -59,6 +60,7 @@ public final class VolumeVersions {
     public static void store(Path directory, long generation) throws IOException {
         var file = directory.resolve(GENERATION);
         if (generation != 0) {
+            SeparateDisks.update(directory, generation);
             AtomicFiles.replace(file, (generation + "\n").getBytes(UTF_8));
         } else if (Files.exists(file)) {
             AtomicFiles.delete(file);
