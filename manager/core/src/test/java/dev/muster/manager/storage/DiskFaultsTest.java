@@ -5,6 +5,7 @@ import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Hooks;
+import dev.muster.api.ListStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.Reason;
 import dev.muster.api.StorageWork;
@@ -19,6 +20,7 @@ import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,12 +88,31 @@ class DiskFaultsTest extends DiskScenario {
         reportWrongData(cluster.task("db"));
         pass(60);
 
-        assertThat(Health.NONE
-                        .next(cluster.state(), UsageView.NOTHING, simulation.now())
-                        .problems())
-                .filteredOn(problem -> problem.getName().equals("db"))
+        assertThat(causes()).containsExactly(Reason.Code.WRONG_DATA);
+    }
+
+    private List<Reason.Code> causes() {
+        return Health.NONE.next(cluster.state(), UsageView.NOTHING, simulation.now()).problems().stream()
+                .filter(problem -> problem.getName().equals("db"))
                 .map(problem -> problem.getReason().getCode())
-                .containsExactly(Reason.Code.WRONG_DATA);
+                .toList();
+    }
+
+    @Test
+    void duringAPromotionTheHoldIsTheCauseAndNothingElseIsAdvised() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        pass(30);
+        faults.oldDisk(home);
+        pass(10);
+        standby().frozen = true;
+        cluster.calls.promote(PromoteVolumeRequest.newBuilder().setName(VOLUME).build());
+        pass(60);
+
+        assertThat(causes()).containsExactly(Reason.Code.VOLUME_HELD);
+        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceOrThrow(VOLUME))
+                .startsWith("volume shop_data has outdated data")
+                .doesNotContain("muster");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.ListStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
@@ -310,6 +311,17 @@ class VolumeIdentityTest {
         pass();
         assertThat(running("db")).containsExactly("node1", "node2", "node3");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void nothingWaitsForDataThatWasLeftOnANodeThatIsDown() {
+        deploy(numbered(2));
+        disks.host("node1").orElseThrow().disconnect();
+        pass();
+
+        assertThat(running("db")).containsExactly("node3", "node2");
+        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceMap())
+                .isEmpty();
     }
 
     @Test

@@ -12,6 +12,8 @@ import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.Lookup;
@@ -30,6 +32,7 @@ import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -62,6 +65,7 @@ public final class VolumeOperations {
         var volumes = state.volumes().values().stream()
                 .filter(volume -> !volume.getImplicit()
                         || (uses.containsKey(volume.getName())
+                                && volume.getLeftBy().isEmpty()
                                 && VolumeState.of(state, volume).isUnusable()))
                 .toList();
         var response = ListStorageResponse.newBuilder();
@@ -92,9 +96,15 @@ public final class VolumeOperations {
                     }
                 });
 
+        var beingReplaced = Operations.active(state).stream()
+                .filter(one -> StorageOperations.switches(one) && one.getStep() != StorageOperation.Step.STARTING)
+                .flatMap(Operations::volumeIds)
+                .collect(Collectors.toSet());
         for (var volume : volumes) {
+            boolean chosen = beingReplaced.contains(volume.getId())
+                    && VolumeAdvice.interrupted(state, volume).isEmpty();
             VolumeAdvice.of(state, volume)
-                    .map(VolumeAdvice::line)
+                    .map(advice -> (chosen ? new VolumeAdvice(volume, advice.cause(), List.of()) : advice).line())
                     .ifPresent(advice -> response.putAdvice(volume.getId(), advice));
             var gaps = CopyGap.of(VolumeGroup.of(state, uses, volume.getName(), volume.getHome()), volume.getName());
             if (!gaps.isEmpty()) {
