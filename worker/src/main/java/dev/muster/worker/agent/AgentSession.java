@@ -13,6 +13,7 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.ReportCsiWorkRequest;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.ReportVolumesRequest;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
@@ -328,13 +329,12 @@ final class AgentSession {
             var request =
                     ReportVolumesRequest.newBuilder().setSessionId(sessionId).setReport(report);
             try {
-                return link.call(VOLUMES_TIMEOUT, manager -> manager.reportVolumes(request.build()))
-                        .getStored();
+                return link.call(VOLUMES_TIMEOUT, manager -> manager.reportVolumes(request.build()));
             } catch (LinkFailure e) {
                 if (!e.unknownCall()) {
                     throw e;
                 }
-                return false;
+                return ReportVolumesResponse.getDefaultInstance();
             }
         });
     }

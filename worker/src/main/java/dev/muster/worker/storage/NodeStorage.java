@@ -41,7 +41,7 @@ public final class NodeStorage implements AutoCloseable {
         this.transfers = new TransferServer(sender);
         var installer = new Installer(layout, disk, users);
         var receiver = new Receiver(layout, disk, copier, installer, transfers, node.nanoClock());
-        var sweeper = new Sweeper(layout, executor);
+        var sweeper = new Sweeper(layout, executor, node.volumes().reporter()::mayDelete);
         executor.onFailure(work -> sweeper.discard(work.getOperationId()));
         executor.handle(StorageWork.KindCase.PREPARE, (work, _) -> prepare(new StartCheck(node), work.getPrepare()));
         executor.handle(StorageWork.KindCase.SEND, (work, _) -> sender.serve(work, transfers));

@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Deletes the copies that are no longer needed. One thread makes the passes; any thread may call {@link #discard}. */
 final class Sweeper {
@@ -33,6 +35,7 @@ final class Sweeper {
 
     private final StorageLayout layout;
     private final StorageExecutor executor;
+    private final UnaryOperator<Set<String>> mayDelete;
     private final Queue<String> discarded = new ConcurrentLinkedQueue<>();
     private final Semaphore due = new Semaphore(0);
     /** Since when each operation's incoming directory has had no work. */
@@ -40,7 +43,9 @@ final class Sweeper {
 
     private final Set<Path> logged = new HashSet<>();
 
-    Sweeper(StorageLayout layout, StorageExecutor executor) {
+    /** @param mayDelete as {@link dev.muster.worker.volume.VolumeReporter#mayDelete} */
+    Sweeper(StorageLayout layout, StorageExecutor executor, UnaryOperator<Set<String>> mayDelete) {
+        this.mayDelete = mayDelete;
         this.layout = layout;
         this.executor = executor;
     }
@@ -58,17 +63,29 @@ final class Sweeper {
     void pass(Instant now) throws InterruptedException {
         var old = now.minus(KEPT);
         sweepIncoming(now);
-        for (var entry : entries(layout.aside())) {
-            var name = ASIDE.matcher(entry.getFileName().toString());
-            if (name.matches() && Long.parseLong(name.group(1)) < old.getEpochSecond()) {
-                delete(entry);
-            }
-        }
+        sweepAside(old);
         for (var kind : List.of("clone", "backup")) {
             for (var clone : entries(layout.root().resolve(kind))) {
                 if (clone.toFile().lastModified() < old.toEpochMilli()) {
                     delete(clone);
                 }
+            }
+        }
+    }
+
+    /** Only the managers know whether an old copy is all that is left of its volume. */
+    private void sweepAside(Instant old) throws InterruptedException {
+        var expired = new HashMap<Path, List<String>>();
+        for (var entry : entries(layout.aside())) {
+            var name = ASIDE.matcher(entry.getFileName().toString());
+            if (name.matches() && Long.parseLong(name.group(1)) < old.getEpochSecond()) {
+                expired.put(entry, entries(entry).stream().map(copy -> copy.getFileName().toString()).toList());
+            }
+        }
+        var allowed = mayDelete.apply(expired.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+        for (var place : expired.entrySet()) {
+            if (allowed.containsAll(place.getValue())) {
+                delete(place.getKey());
             }
         }
     }

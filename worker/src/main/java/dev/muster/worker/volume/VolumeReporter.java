@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import dev.muster.api.DataVersion;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
@@ -11,11 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -39,6 +43,8 @@ public final class VolumeReporter {
     private final RemovedVolumes removed;
     private final Predicate<String> used;
     private final int limit;
+    private final AtomicReference<Set<String>> expired = new AtomicReference<>(Set.of());
+    private final AtomicReference<Set<String>> unneeded = new AtomicReference<>(Set.of());
     private final StateLock lock = new StateLock();
     // Guarded by the lock.
     private long requested;
@@ -58,6 +64,12 @@ public final class VolumeReporter {
         lock.update(() -> requested++);
     }
 
+    /** Asks with the next report whether the old copies of these names may go. Returns the answer to the previous question. */
+    public Set<String> mayDelete(Set<String> names) {
+        expired.set(names);
+        return unneeded.getAndSet(Set.of());
+    }
+
     /** Waits until managers have been told what the disk has now. */
     public void flush() throws InterruptedException {
         wake();
@@ -68,9 +80,9 @@ public final class VolumeReporter {
     /**
      * Reports for one session. Never returns normally.
      *
-     * @param managers takes a report, and says whether it is stored
+     * @param managers takes a report
      */
-    public void run(Predicate<VolumeReport> managers) throws InterruptedException {
+    public void run(Function<VolumeReport, ReportVolumesResponse> managers) throws InterruptedException {
         var session = new Session(managers);
         while (true) {
             long served = lock.read(() -> requested);
@@ -85,17 +97,17 @@ public final class VolumeReporter {
 
     /** What the managers know from one session. One thread. */
     final class Session {
-        private final Predicate<VolumeReport> managers;
+        private final Function<VolumeReport, ReportVolumesResponse> managers;
         private final Map<String, ReportedVolume> sent = new HashMap<>();
         private Optional<VolumeListStatus> status = Optional.empty();
 
-        Session(Predicate<VolumeReport> managers) {
+        Session(Function<VolumeReport, ReportVolumesResponse> managers) {
             this.managers = managers;
         }
 
         /** Sends what has changed, if anything. Returns the number of volumes. */
         int report() {
-            var report = VolumeReport.newBuilder();
+            var report = VolumeReport.newBuilder().addAllExpired(expired.getAndSet(Set.of()));
             Map<String, ReportedVolume> found = Map.of();
             Map<Path, Tombstone> tombstones = Map.of();
             try {
@@ -116,7 +128,7 @@ public final class VolumeReporter {
                 tombstones = Map.of();
                 report.getStatusBuilder().setCut(true).setError(String.valueOf(e.getMessage()));
             }
-            if (report.getVolumesCount() + report.getDeletedCount() > 0
+            if (report.getVolumesCount() + report.getDeletedCount() + report.getExpiredCount() > 0
                     || !status.equals(Optional.of(report.getStatus()))) {
                 send(report.build(), tombstones.keySet());
             }
@@ -148,7 +160,13 @@ public final class VolumeReporter {
 
         private void send(VolumeReport report, Set<Path> tombstones) {
             status = Optional.empty();
-            if (managers.test(report)) {
+            var answer = managers.apply(report);
+            if (report.getExpiredCount() > 0) {
+                var names = new HashSet<>(report.getExpiredList());
+                answer.getNeededList().forEach(names::remove);
+                unneeded.set(names);
+            }
+            if (answer.getStored()) {
                 status = Optional.of(report.getStatus());
                 for (var volume : report.getVolumesList()) {
                     sent.compute(volume.getName(), (name, _) -> volume.equals(absent(name)) ? null : volume);

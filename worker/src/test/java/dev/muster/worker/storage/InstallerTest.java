@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,11 +137,11 @@ class InstallerTest {
     @Test
     void copiesAreDeletedWhenTheirTimeIsUp() throws Exception {
         var executor = new StorageExecutor(layout);
-        var sweeper = new Sweeper(layout, executor);
+        var sweeper = new Sweeper(layout, executor, _ -> Set.of("busy"));
         var day = Instant.EPOCH.plus(Duration.ofDays(1));
         shell(
                 layout.root(),
-                "mkdir -p aside/1-1/busy aside/100-1 clone/db; touch -d @9 clone/db; mount -t tmpfs none"
+                "mkdir -p aside/1-1/busy aside/2-1/needed aside/100-1 clone/db; touch -d @9 clone/db; mount -t tmpfs none"
                         + " aside/1-1/busy");
         try {
             sweeper.pass(Instant.EPOCH);
@@ -150,13 +151,13 @@ class InstallerTest {
         }
         assertThat(shell(layout.root(), "echo */*"))
                 .as("while the works are unknown")
-                .isEqualTo("aside/1-1 aside/100-1 incoming/op1\n");
+                .isEqualTo("aside/1-1 aside/100-1 aside/2-1 incoming/op1\n");
 
         executor.assign(Map.of());
         sweeper.pass(day);
         sweeper.pass(day.plus(Duration.ofMinutes(29)));
         assertThat(layout.incoming("op1")).exists();
         sweeper.pass(day.plus(Duration.ofMinutes(31)));
-        assertThat(shell(layout.root(), "find . -mindepth 2")).isEmpty();
+        assertThat(shell(layout.root(), "find . -mindepth 2")).isEqualTo("./aside/2-1\n./aside/2-1/needed\n");
     }
 }

@@ -11,6 +11,7 @@ import dev.muster.api.InstallWork;
 import dev.muster.api.Mount;
 import dev.muster.api.Reason;
 import dev.muster.api.ReceiveWork;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.RetireWork;
 import dev.muster.api.SendWork;
 import dev.muster.api.StorageWork;
@@ -45,7 +46,7 @@ class VolumeGenerationsTest {
         home = new StorageLab("node1", directory.resolve("home"));
         standby = new StorageLab("node2", directory.resolve("standby"));
         session = Thread.ofVirtual().start(new FutureTask<>(() -> {
-            home.tasks.volumes.reporter().run(_ -> true);
+            home.tasks.volumes.reporter().run(_ -> ReportVolumesResponse.newBuilder().setStored(true).build());
             return null;
         }));
         home.volume("db", "echo old >file; cp -a .. ../../../snapshot; echo new >file");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.mount.Mounts;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ class SizeLimitsTest {
         volumes.release("b", false);
         volumes.remove("db", false);
         assertThat(volumes.root()).isDirectoryNotContaining("glob:**/db");
-        volumes.reporter().new Session(_ -> true).report();
+        volumes.reporter().new Session(_ -> ReportVolumesResponse.newBuilder().setStored(true).build()).report();
         assertThat(volumes.root().resolve(".removed")).isEmptyDirectory();
     }
 

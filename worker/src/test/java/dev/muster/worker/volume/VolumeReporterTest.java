@@ -3,6 +3,7 @@ package dev.muster.worker.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.DataVersion;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.ReportedVolume.Content;
 import dev.muster.api.VolumeReport;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +48,22 @@ class VolumeReporterTest {
     }
 
     private void connect(VolumeReporter reporter) {
-        session = reporter.new Session(report -> reports.add(report) && stored);
+        session = reporter.new Session(report -> {
+            reports.add(report);
+            return ReportVolumesResponse.newBuilder().setStored(stored).addNeeded("lost").build();
+        });
+    }
+
+    @Test
+    void anOldCopyMayGoOnlyRightAfterTheManagersHaveAgreed() {
+        var reporter = volumes.reporter();
+        var expired = Set.of("lost", "moved");
+        next();
+
+        assertThat(reporter.mayDelete(expired)).isEmpty();
+        assertThat(next().getExpiredList()).containsExactlyInAnyOrderElementsOf(expired);
+        assertThat(reporter.mayDelete(expired)).containsExactly("moved");
+        assertThat(reporter.mayDelete(expired)).isEmpty();
     }
 
     private Path fill(String name) throws IOException {

@@ -13,11 +13,13 @@ import dev.muster.api.Kind;
 import dev.muster.api.KnownTable;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -276,11 +278,17 @@ final class Dispatcher implements AutoCloseable {
         nodeReports.worked(nodeId, report).ifPresent(this::require);
     }
 
-    /** Whether the report is stored. One that is refused must not end the session. */
-    boolean reportVolumes(String nodeId, String sessionId, VolumeReport report) {
+    /** A report that is refused must not end the session. */
+    ReportVolumesResponse reportVolumes(String nodeId, String sessionId, VolumeReport report) {
         var result = nodeReports.volumes(nodeId, report, () -> session(nodeId, sessionId));
         result.filter(one -> !(one instanceof ProposalResult.Refused)).ifPresent(this::require);
-        return result.filter(ProposalResult::accepted).isPresent();
+        var state = states.current();
+        return ReportVolumesResponse.newBuilder()
+                .setStored(result.filter(ProposalResult::accepted).isPresent())
+                .addAllNeeded(report.getExpiredList().stream()
+                        .filter(name -> CopyList.areNeeded(state, name, nodeId))
+                        .toList())
+                .build();
     }
 
     LayerSources layers(String nodeId, String sessionId) {

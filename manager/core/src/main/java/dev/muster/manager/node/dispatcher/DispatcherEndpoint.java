@@ -213,9 +213,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         answer(
                 "ReportVolumes",
                 observer,
-                (dispatcher, nodeId) -> ReportVolumesResponse.newBuilder()
-                        .setStored(dispatcher.reportVolumes(nodeId, request.getSessionId(), request.getReport()))
-                        .build());
+                (dispatcher, nodeId) -> dispatcher.reportVolumes(nodeId, request.getSessionId(), request.getReport()));
     }
 
     @Override

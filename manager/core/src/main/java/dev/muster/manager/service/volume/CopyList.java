@@ -232,6 +232,17 @@ public final class CopyList {
                         .build());
     }
 
+    /** Whether the node must keep its old copies of that name beyond their day: they may be all that is left. */
+    public static boolean areNeeded(ClusterState state, String name, String nodeId) {
+        return Stream.of(name, VolumeRecords.ownId(name, nodeId))
+                .flatMap(id -> Stream.ofNullable(state.volumes().get(id)))
+                .anyMatch(volume -> areNeeded(state, volume));
+    }
+
+    public static boolean areNeeded(ClusterState state, Volume volume) {
+        return volume.hasDivergence() || VolumeState.of(state, volume).isUnusable();
+    }
+
     public static Instant usableUntil(StandbyCopy old) {
         return Timestamps.instant(old.getUnwantedSince()).plus(USABLE);
     }

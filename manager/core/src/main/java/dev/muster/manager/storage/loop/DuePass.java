@@ -157,7 +157,7 @@ final class DuePass {
         var usable = old.stream()
                 .filter(copy -> !reached(CopyList.usableUntil(copy)))
                 .toList();
-        if (usable.size() < old.size()) {
+        if (usable.size() < old.size() && !CopyList.areNeeded(state, volume)) {
             var next = volume.toBuilder();
             CopyList.setOld(next, usable.stream());
             changeSets.add(
@@ -179,7 +179,7 @@ final class DuePass {
 
     private static Optional<Instant> backupAt(Volume volume) {
         if (!volume.hasBackupFailure()) {
-            return Optional.of(Timestamps.instant(volume.getBackupDueAt())).filter(_ -> volume.hasBackupDueAt());
+            return volume.hasBackupDueAt() ? Optional.of(Timestamps.instant(volume.getBackupDueAt())) : Optional.empty();
         }
         var failed = Timestamps.instant(volume.getBackupFailure().getAt());
         var schedule = volume.getPolicy().getSchedule();
@@ -192,14 +192,15 @@ final class DuePass {
     }
 
     private Optional<Instant> standbyAt(Volume volume) {
+        if (!volume.getPolicy().hasStandby() || volume.getStandby().getReplaced()) {
+            return Optional.empty();
+        }
         var last = Timestamps.instant(
                 volume.hasStandbyFailure()
                         ? volume.getStandbyFailure().getAt()
                         : standbyOf(volume).getAt());
         var pause = Durations.duration(volume.getPolicy().getStandby());
-        return Optional.of(last.plus(volume.hasStandbyFailure() ? Durations.min(pause, BACKUP_RETRY) : pause))
-                .filter(_ ->
-                        volume.getPolicy().hasStandby() && !volume.getStandby().getReplaced());
+        return Optional.of(last.plus(volume.hasStandbyFailure() ? Durations.min(pause, BACKUP_RETRY) : pause));
     }
 
     private void begin(StorageOperation.Builder operation, List<Volume> volumes) {
