@@ -218,9 +218,10 @@ public final class BackupStatus {
     private Stream<CopyStatus.Builder> others() {
         var rows = new TreeMap<List<String>, CopyStatus.Builder>(Comparator.comparing(List::toString));
         for (var service : state.services().values()) {
-            var revision = state.revision(service.getId(), service.getRevision())
-                    .filter(_ -> !service.getPendingDelete())
-                    .orElse(ServiceRevision.getDefaultInstance());
+            if (service.getPendingDelete()) {
+                continue;
+            }
+            var revision = state.revision(service.getId(), service.getRevision()).orElse(ServiceRevision.getDefaultInstance());
             for (var mount : revision.getTask().getContainer().getMountsList()) {
                 var name = mount.getSource().isEmpty() ? mount.getTarget() : mount.getSource();
                 uncopied(revision, mount)
@@ -236,17 +237,17 @@ public final class BackupStatus {
     }
 
     private static Optional<String> uncopied(ServiceRevision revision, Mount mount) {
+        if (mount.getType() == Mount.Type.TMPFS) {
+            return Optional.empty();
+        }
         if (mount.getType() == Mount.Type.BIND) {
-            return Optional.of("a bind mount")
-                    .filter(_ -> !mount.getReadOnly()
-                            && !OF_SYSTEM.matcher(mount.getSource()).matches());
+            boolean hasData = !mount.getReadOnly() && !OF_SYSTEM.matcher(mount.getSource()).matches();
+            return hasData ? Optional.of("a bind mount") : Optional.empty();
         }
         if (HomeVolumes.isLocal(mount)) {
-            return Optional.of("each node or task has its own")
-                    .filter(_ ->
-                            HomeVolumes.name(revision, mount.getSource(), 1).isEmpty());
+            boolean named = HomeVolumes.name(revision, mount.getSource(), 1).isPresent();
+            return named ? Optional.empty() : Optional.of("each node or task has its own");
         }
-        return Optional.of(NestedMounts.isNamedVolume(mount) ? "stored by its driver" : "an anonymous volume")
-                .filter(_ -> mount.getType() != Mount.Type.TMPFS);
+        return Optional.of(NestedMounts.isNamedVolume(mount) ? "stored by its driver" : "an anonymous volume");
     }
 }

@@ -105,7 +105,7 @@ public record CopyGap(String volume, String service, String directory, Kind kind
             return Optional.empty();
         }
         if (HomeVolumes.isLocal(mount)) {
-            return Optional.of(Kind.PER_NODE).filter(_ -> !follows && HomeVolumes.staysWhereItIs(mount));
+            return !follows && HomeVolumes.staysWhereItIs(mount) ? Optional.of(Kind.PER_NODE) : Optional.empty();
         }
         return Optional.of(
                 mount.getType() == Mount.Type.BIND

@@ -21,12 +21,11 @@ public final class DeletedVolumes {
 
     /** Empty unless the volume was deleted, no node has a new one, and there is a copy. */
     static Optional<String> advice(ClusterState state, Volume volume) {
-        return Optional.of(volume)
-                .filter(_ -> VolumeRecords.isSingle(volume)
-                        && !VolumeRecords.hasHome(volume)
-                        && volume.getHeldBy().isEmpty()
-                        && state.nodesWithVolume(volume.getName()).isEmpty())
-                .flatMap(_ -> advice(NewestCopy.of(state, volume)));
+        boolean deleted = VolumeRecords.isSingle(volume)
+                && !VolumeRecords.hasHome(volume)
+                && volume.getHeldBy().isEmpty()
+                && state.nodesWithVolume(volume.getName()).isEmpty();
+        return deleted ? advice(NewestCopy.of(state, volume)) : Optional.empty();
     }
 
     /** For each copy of data that the volume no longer has, except the one that {@link #advice} names. */
@@ -41,8 +40,10 @@ public final class DeletedVolumes {
 
     /** For a service that is about to be deployed. */
     static Stream<String> warnings(ClusterState state, ServiceRevision revision, long replicas) {
+        if (state.volumes().isEmpty()) {
+            return Stream.empty();
+        }
         return LongStream.rangeClosed(1, Math.min(replicas, MAX_SLOTS))
-                .filter(_ -> !state.volumes().isEmpty())
                 .boxed()
                 .flatMap(slot -> VolumeRecords.names(revision, slot))
                 .distinct()

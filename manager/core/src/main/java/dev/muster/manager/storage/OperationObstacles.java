@@ -28,10 +28,11 @@ record OperationObstacles(ClusterState state, StorageOperation operation) {
         if (isNeedlessPromotion()) {
             return Optional.of(homeIsBack());
         }
-        if (operation.getStep() == Step.STARTING || OperationStep.irreversible(operation)) {
-            return obstacle(operation.getTo())
-                    .filter(_ -> operation.getStep() == Step.STARTING
-                            || state.node(operation.getTo()).isEmpty());
+        if (operation.getStep() == Step.STARTING) {
+            return obstacle(operation.getTo());
+        }
+        if (OperationStep.irreversible(operation)) {
+            return state.node(operation.getTo()).isEmpty() ? obstacle(operation.getTo()) : Optional.empty();
         }
         if (Set.of(StorageOperation.Type.BACKUP, StorageOperation.Type.RESTORE, StorageOperation.Type.PRUNE)
                         .contains(type)

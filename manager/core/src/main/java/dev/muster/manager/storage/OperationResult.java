@@ -103,12 +103,10 @@ record OperationResult(
         var to = operation.getTo();
 
         // What a move leaves behind is the newest copy, until the next one is made.
-        var left = Optional.of(StandbyCopy.newBuilder()
-                        .setNodeId(operation.getFrom())
-                        .setAt(Timestamps.of(changes.at()))
-                        .build())
-                .filter(_ -> operation.getType() == StorageOperation.Type.MOVE)
-                .flatMap(copy -> CopyList.setAside(state, copy, changes.at(), random));
+        var old = StandbyCopy.newBuilder().setNodeId(operation.getFrom()).setAt(Timestamps.of(changes.at()));
+        var left = operation.getType() == StorageOperation.Type.MOVE
+                ? CopyList.setAside(state, old.build(), changes.at(), random)
+                : Optional.<StandbyCopy>empty();
         records(volume -> {
             boolean older = operation.getType() == StorageOperation.Type.RESTORE
                     || (operation.getType() == StorageOperation.Type.PROMOTE

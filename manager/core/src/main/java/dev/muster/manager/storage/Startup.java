@@ -70,8 +70,8 @@ public sealed interface Startup {
     /** Jobs run when it is their turn. */
     static List<VolumeGroup.Use> awaited(ClusterState state, StorageOperation operation) {
         // A numbered replica that returns to its data is still on another node.
-        var returning = Operations.records(state, operation).stream()
-                .filter(_ -> operation.getType() == StorageOperation.Type.ADOPT)
+        boolean adopts = operation.getType() == StorageOperation.Type.ADOPT;
+        var returning = (adopts ? Operations.records(state, operation).stream() : Stream.<Volume>empty())
                 .flatMap(volume -> VolumeGroup.uses(state).getOrDefault(volume.getName(), List.of()).stream()
                         .filter(use -> volume.getOwnersList().contains(use.serviceName() + "." + use.slot())));
         return Stream.concat(VolumeGroup.stoppedBy(state, operation, operation.getTo()).stream(), returning)

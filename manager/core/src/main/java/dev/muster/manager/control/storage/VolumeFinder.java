@@ -111,20 +111,17 @@ final class VolumeFinder {
 
     /** The volume on this node, if there is one. */
     Optional<Volume> on(String name, String nodeId) {
-        return VolumeRecords.on(state, name, nodeId)
-                .filter(VolumeRecords::hasHome)
-                .or(() -> {
-                    var named = state.volumes().getOrDefault(name, blank(name, name));
-                    boolean single = !VolumeRecords.hasHome(named)
-                            && uses.getOrDefault(name, List.of()).stream()
-                                    .allMatch(use -> use.single().contains(name)
-                                            && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
-                    var ownId = VolumeRecords.ownId(name, nodeId);
-                    var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
-                    return Optional.of(VolumeRecords.homed(state, volume.toBuilder(), nodeId, now)
-                                    .build())
-                            .filter(_ -> has(name, nodeId));
-                });
+        var recorded = VolumeRecords.on(state, name, nodeId).filter(VolumeRecords::hasHome);
+        if (recorded.isPresent() || !has(name, nodeId)) {
+            return recorded;
+        }
+        var named = state.volumes().getOrDefault(name, blank(name, name));
+        boolean single = !VolumeRecords.hasHome(named)
+                && uses.getOrDefault(name, List.of()).stream()
+                        .allMatch(use -> use.single().contains(name) && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
+        var ownId = VolumeRecords.ownId(name, nodeId);
+        var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
+        return Optional.of(VolumeRecords.homed(state, volume.toBuilder(), nodeId, now).build());
     }
 
     private boolean has(String name, String nodeId) {

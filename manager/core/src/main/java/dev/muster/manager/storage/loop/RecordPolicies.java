@@ -16,6 +16,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,10 +30,12 @@ record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
 
     /** A service that takes a volume over, as after a rename, also takes over its policy. */
     private Optional<VolumePolicy> wanted(Volume volume) {
-        return Stream.concat(
-                        state.service(volume.getPolicy().getServiceId()).stream(),
-                        state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume.getName())).values().stream()
-                                .filter(_ -> volume.hasPolicy() && VolumeRecords.isSingle(volume)))
+        var services = new ArrayList<Service>();
+        state.service(volume.getPolicy().getServiceId()).ifPresent(services::add);
+        if (volume.hasPolicy() && VolumeRecords.isSingle(volume)) {
+            services.addAll(state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume.getName())).values());
+        }
+        return services.stream()
                 .filter(service -> !service.getPendingDelete())
                 .flatMap(service -> state.revision(service.getId(), service.getRevision()).stream())
                 .flatMap(revision -> Stream.ofNullable(
