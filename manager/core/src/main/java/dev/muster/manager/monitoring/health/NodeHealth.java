@@ -45,12 +45,23 @@ public final class NodeHealth {
                             + node.getManagerStatus().getRaftAddress() + ".")
                     .build());
         }
-        return Optional.of(reported(node))
-                .filter(why -> !why.isEmpty())
-                .map(why -> warning(node, name, FAILING)
-                        .setWhy(why)
-                        .setFix("Read the log of musterd on " + name + ".")
-                        .build());
+        var why = reported(node);
+        if (!why.isEmpty()) {
+            return Optional.of(warning(node, name, FAILING)
+                    .setWhy(why)
+                    .setFix("Read the log of musterd on " + name + ".")
+                    .build());
+        }
+        var list = node.getVolumeList();
+        if (list.getCut()) {
+            boolean tooMany = list.getError().isEmpty();
+            return Optional.of(warning(node, name, "cannot report all its volumes")
+                    .setWhy((tooMany ? "It has too many." : Words.sentence(ShownText.line(list.getError())))
+                            + " No numbered replica moves there.")
+                    .setFix(tooMany ? "Remove the named volumes that you do not need." : "Check the disk of its volumes.")
+                    .build());
+        }
+        return Optional.empty();
     }
 
     /** What the node cannot apply, as sentences. */
