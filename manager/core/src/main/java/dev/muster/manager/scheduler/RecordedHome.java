@@ -7,6 +7,7 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.fit.FilterDetails;
+import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeState;
@@ -52,7 +53,9 @@ record RecordedHome(ClusterState state, List<Volume> records) {
         var apart = apart();
         for (var volume : records) {
             var found = VolumeState.of(state, volume);
-            if (found instanceof VolumeState.Lost || (found instanceof VolumeState.Wrong && apart.isPresent())) {
+            if (found instanceof VolumeState.Lost
+                    || (found instanceof VolumeState.Wrong && apart.isPresent())
+                    || LegacyVolumes.isDowngraded(state, volume)) {
                 return VolumeAdvice.of(state, volume).map(VolumeAdvice::reason);
             }
             if (found instanceof VolumeState.Unconfirmed(var nodeId) && !nodeId.equals(volume.getHome())) {

@@ -3,6 +3,7 @@ package dev.muster.manager.storage;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -33,10 +34,12 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
     private static final int MAX_ASIDE = 200;
     private static final int MAX_ERROR = 300;
 
-    /** For a node that registers: if it has been away, it may have another disk now. */
+    /** For a node that registers with this description: if it has been away, it may have another disk now. */
     public static Node.Builder registered(Node node) {
         var next = node.toBuilder();
-        if (node.hasVolumeList() && node.getStatus().getState() != NodeState.NODE_READY) {
+        if (node.getDescription().getFeatureLevel() < FeatureLevel.V0_3_0) {
+            next.clearVolumeList();
+        } else if (node.hasVolumeList() && node.getStatus().getState() != NodeState.NODE_READY) {
             next.getVolumeListBuilder().setOutdated(true);
         }
         return next;

@@ -78,8 +78,9 @@ final class NodeReports {
      * a new leader is not written.
      */
     Optional<ProposalResult> ready(String nodeId, NodeDescription description, String address) {
-        UnaryOperator<Node> ready = node -> VolumeReports.registered(node)
-                .setDescription(NodeClaims.description(states.current(), node, description))
+        UnaryOperator<Node> ready = node -> VolumeReports.registered(node.toBuilder()
+                        .setDescription(NodeClaims.description(states.current(), node, description))
+                        .build())
                 .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
                 .build();
         boolean unchanged = proposedFor.add(nodeId)

@@ -22,6 +22,16 @@ public final class LegacyVolumes {
         return state.node(nodeId).filter(Node::hasVolumeList).isPresent();
     }
 
+    /** Whether the node is about to report them, if it has not yet. */
+    public static boolean willReportVersions(ClusterState state, Node node) {
+        return Math.min(state.featureLevel(), node.getDescription().getFeatureLevel()) >= FeatureLevel.V0_3_0;
+    }
+
+    /** Whether a home that has had a generation runs a version without them again. Its disk may be as old as that version. */
+    public static boolean isDowngraded(ClusterState state, Volume volume) {
+        return volume.getVersion().getGeneration() > 0 && !reportsVersions(state, volume.getHome());
+    }
+
     /** Whether the home must have the volume. Without an id, an earlier list shows that it has had one. */
     static boolean isChecked(ClusterState state, Volume volume) {
         return reportsVersions(state, volume.getHome()) && (volume.hasVersion() || hasBeenListed(volume));
@@ -35,11 +45,10 @@ public final class LegacyVolumes {
     public static void follow(ClusterState state, Volume.Builder volume) {
         var home = volume.getHome();
         var node = state.node(home).orElse(Node.getDefaultInstance());
-        boolean willReport =
-                Math.min(state.featureLevel(), node.getDescription().getFeatureLevel()) >= FeatureLevel.V0_3_0;
         if (state.nodesWithVolume(volume.getName()).contains(home)) {
             volume.setReportedGeneration(volume.getGeneration());
-        } else if (!willReport
+        } else if (!willReportVersions(state, node)
+                && !volume.hasVersion()
                 && hasBeenListed(volume.build())
                 && node.getStatus().getState() == NodeState.NODE_READY
                 && VolumeRecords.users(state, List.of(volume.getName()), home).isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
     /** What a way does. */
     public enum Action {
-        /** The user brings a host or a disk back. There is no command. */
+        /** The user brings a host or a disk back. */
         REPAIR,
         MOVE,
         ADOPT,

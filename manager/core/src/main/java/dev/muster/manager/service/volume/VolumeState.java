@@ -37,16 +37,16 @@ public sealed interface VolumeState {
         if (NodeEligibility.unreachable(home)) {
             return new Lost(home.isEmpty());
         }
+        if (LegacyVolumes.isDowngraded(state, volume)) {
+            return new Wrong(DataCheck.UNREADABLE, unreadable("it runs an earlier version of Muster again"));
+        }
         if (!LegacyVolumes.isChecked(state, volume)) {
             return new Available();
         }
         var list = home.orElseThrow().getVolumeList();
         var found = list.getError().isEmpty()
                 ? state.volumeIndex().reported(volume.getName(), volume.getHome())
-                : ReportedVolume.newBuilder()
-                        .setContent(ReportedVolume.Content.UNREADABLE)
-                        .setError(list.getError())
-                        .build();
+                : unreadable(list.getError());
         var check = DataCheck.of(volume.getVersion(), found);
         if (check != DataCheck.OK && !(check == DataCheck.MISSING && list.getCut() && !volume.hasVersion())) {
             return new Wrong(check, found);
@@ -57,6 +57,13 @@ public sealed interface VolumeState {
             }
         }
         return list.getReadOnly() ? new ReadOnly() : new Available();
+    }
+
+    private static ReportedVolume unreadable(String error) {
+        return ReportedVolume.newBuilder()
+                .setContent(ReportedVolume.Content.UNREADABLE)
+                .setError(error)
+                .build();
     }
 
     /** Whether the node is about to report its volumes, or to count as down. */

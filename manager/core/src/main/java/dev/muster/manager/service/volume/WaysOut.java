@@ -1,6 +1,7 @@
 package dev.muster.manager.service.volume;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.Availability;
 import dev.muster.api.DataCheck;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ReportedVolume;
@@ -108,7 +109,9 @@ final class WaysOut {
             }
         } else {
             boolean newer = newest.isNewerThanHome();
-            if (!newer) {
+            if (LegacyVolumes.isDowngraded(state, volume)) {
+                repair(volume.getHome(), "upgrade " + home + ", which then checks whether its disk is older too");
+            } else if (!newer) {
                 repair(
                         volume.getHome(),
                         (check == DataCheck.UNREADABLE ? "repair" : "mount") + " the disk with its "
@@ -236,6 +239,15 @@ final class WaysOut {
     private boolean copy(String condition, boolean force) {
         var name = volume.getName();
         if (newest.isUsableStandby()) {
+            var to = newest.standbyNode();
+            if (!to.equals(volume.getHome())
+                    && state.node(to).orElseThrow().getSpec().getAvailability() != Availability.AVAILABILITY_ACTIVE) {
+                ways.add(new Way(
+                        Action.REPAIR,
+                        to,
+                        "to use the copy on " + host(to) + ", first let that node take tasks",
+                        "muster node update --availability active " + reference(to)));
+            }
             add(
                     force ? Action.FORCE_PROMOTE : Action.PROMOTE,
                     newest.standbyNode(),

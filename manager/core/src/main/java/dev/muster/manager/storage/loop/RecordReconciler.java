@@ -3,6 +3,7 @@ package dev.muster.manager.storage.loop;
 import dev.muster.api.DataCheck;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
+import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
@@ -63,7 +64,7 @@ final class RecordReconciler implements ControlLoop {
         services.forEach(id -> state.service(id).ifPresent(policies::adopt));
         var changeSets = new ArrayList<>(records.changeSets());
         for (var nodeId : all ? state.volumeIndex().reporters() : touched.ids(Kind.KIND_NODE)) {
-            if (state.node(nodeId).isEmpty()) {
+            if (!LegacyVolumes.willReportVersions(state, state.node(nodeId).orElse(Node.getDefaultInstance()))) {
                 state.volumeIndex()
                         .reportedBy(nodeId)
                         .values()
