@@ -13,6 +13,7 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -40,7 +41,7 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
         }
         var owner = SlotVolumes.owner(state, task);
         var records = volumes.stream()
-                .flatMap(name -> state.volumeIndex().owned(name, owner).stream())
+                .flatMap(name -> owner.record(state, name).stream())
                 .toList();
         if (!records.isEmpty()) {
             return Optional.of(new NumberedHome(
@@ -59,22 +60,16 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
     static Optional<NodeFilter> forNewSlots(ClusterState state, TaskGroup group) {
         var first = group.tasks().getFirst();
         var names = SlotVolumes.owned(state, first);
-        if (names.isEmpty()
-                || SlotVolumes.number(SlotVolumes.owner(state, first)).isEmpty()) {
+        var owner = SlotVolumes.owner(state, first);
+        if (names.isEmpty() || !owner.isNumbered()) {
             return Optional.empty();
         }
-        var prefix = group.revision().getServiceName() + ".";
         return Optional.of(new NodeFilter(
                 Reason.Code.VOLUME_ELSEWHERE,
                 (candidate, _) -> candidate.activeOf(group.serviceId()) > 0
                         || names.stream()
-                                .flatMap(name -> VolumeRecords.on(
-                                        state, name, candidate.node().getId())
-                                        .stream())
-                                .flatMap(volume ->
-                                        Stream.concat(volume.getOwnersList().stream(), Stream.of(volume.getLeftBy())))
-                                .noneMatch(owner -> owner.startsWith(prefix)
-                                        && SlotVolumes.number(owner).isPresent()),
+                                .noneMatch(name -> owner.meetsReplica(
+                                        state, name, candidate.node().getId())),
                 false,
                 "the data of another replica on 1 node",
                 "the data of other replicas on %d nodes",
@@ -89,7 +84,7 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
     /** The node for which it waits. That may be a new one, with the disk of the old. */
     Optional<Node> node() {
         if (records.isEmpty()) {
-            return usable(nodeId).filter(_ -> hasData(nodeId));
+            return hasData(nodeId) ? usable(nodeId) : Optional.empty();
         }
         var volume = records.getFirst();
         var moved = VolumeState.of(state, volume).isReadable()
@@ -120,9 +115,7 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
         var list = node.getVolumeList();
         return node.hasVolumeList()
                 ? !list.getCut() && !list.getOutdated()
-                : records.isEmpty()
-                        || Math.min(state.featureLevel(), node.getDescription().getFeatureLevel())
-                                < FeatureLevel.V0_3_0;
+                : records.isEmpty() || !LegacyVolumes.willReportVersions(state, node);
     }
 
     /** A replica that runs on a node may not have written its data yet. */

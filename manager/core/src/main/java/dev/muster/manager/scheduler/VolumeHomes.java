@@ -19,7 +19,9 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -123,6 +125,15 @@ final class VolumeHomes {
                     (_, _) -> ""));
             NumberedHome.forNewSlots(state, group).ifPresent(all::add);
         }
+        if (!SlotVolumes.owned(state, group.tasks().getFirst()).isEmpty()) {
+            all.add(new NodeFilter(
+                    Code.NODES_UNSUITABLE,
+                    (candidate, _) -> VolumeRecords.missingOn(state, candidate.node().getId()).isEmpty(),
+                    true,
+                    "missing volumes on 1 node",
+                    "missing volumes on %d nodes",
+                    (_, _) -> "a disk that is mounted later would hide new data, so first follow: muster status"));
+        }
         return all;
     }
 
@@ -150,7 +161,9 @@ final class VolumeHomes {
         }
         var counts = new HashMap<String, Integer>();
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
-        counts.keySet().removeIf(this::hasLeftOver);
+        var owner = SlotVolumes.owner(state, task);
+        counts.keySet()
+                .removeIf(id -> hasLeftOver(id) || volumes.stream().anyMatch(name -> owner.meetsReplica(state, name, id)));
         int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
         return counts.entrySet().stream()
                 .filter(entry -> entry.getValue() == maximum)
@@ -204,7 +217,7 @@ final class VolumeHomes {
         return state.tasksBySlot(group.serviceId(), task.getSlot()).stream()
                 .filter(other -> !other.getId().equals(task.getId())
                         && !other.getNodeId().isEmpty())
-                .filter(other -> HomeVolumes.of(state.revision(other), other.getSlot()).stream()
+                .filter(other -> VolumeRecords.names(state.revision(other), other.getSlot())
                         .anyMatch(volumes::contains))
                 .max(Comparator.comparing(TaskTimes::created));
     }

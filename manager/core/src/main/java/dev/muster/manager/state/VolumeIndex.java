@@ -21,7 +21,7 @@ public final class VolumeIndex {
     private record Records(
             PersistentMap<String, Volume> explicit,
             Index<String, Volume> byHome,
-            Index<String, Volume> byOwner,
+            Index<String, Volume> bySlot,
             Index<String, Volume> byPolicy) {}
 
     /** @param duplicated the keys of {@code byData} that have several nodes */
@@ -56,7 +56,21 @@ public final class VolumeIndex {
     }
 
     public Optional<Volume> owned(String name, String owner) {
-        return records.byOwner().at(name + "/" + owner).firstValue();
+        for (var volume : ofSlot(name, slot(owner)).values()) {
+            if (volume.getOwnersList().contains(owner)) {
+                return Optional.of(volume);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The records of that name which have an owner with this slot, of any service. */
+    public SortedMap<String, Volume> ofSlot(String name, String slot) {
+        return records.bySlot().at(name + "/" + slot);
+    }
+
+    private static String slot(String owner) {
+        return owner.substring(owner.lastIndexOf('.') + 1);
     }
 
     /** What the node has, by name. */
@@ -120,7 +134,7 @@ public final class VolumeIndex {
                                 before == null ? null : before.getHome(),
                                 after == null ? null : after.getHome(),
                                 after),
-                records.byOwner().withAll(id, owners(before), owners(after), after),
+                records.bySlot().withAll(id, slots(before), slots(after), after),
                 records.byPolicy().with(id, policyService(before), policyService(after), after));
     }
 
@@ -128,11 +142,11 @@ public final class VolumeIndex {
         return volume == null || !volume.hasPolicy() ? null : volume.getPolicy().getServiceId();
     }
 
-    private static Set<String> owners(@Nullable Volume volume) {
+    private static Set<String> slots(@Nullable Volume volume) {
         return volume == null
                 ? Set.of()
                 : volume.getOwnersList().stream()
-                        .map(owner -> volume.getName() + "/" + owner)
+                        .map(owner -> volume.getName() + "/" + slot(owner))
                         .collect(Collectors.toSet());
     }
 

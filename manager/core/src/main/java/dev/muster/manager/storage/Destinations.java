@@ -99,14 +99,24 @@ public final class Destinations {
     /** Why the services of the group could not run on the node with these volumes. */
     public Optional<String> obstacle(VolumeGroup group, Collection<String> arriving, Node node) {
         var host = NodeName.of(state, node.getId());
-        return Operations.obstacle(state, node.getId())
-                .or(() -> NodeEligibility.takesTasks(node)
-                        ? Optional.empty()
-                        : Optional.of(host + " is not available for new tasks"))
-                .or(() -> Optional.of(host + " cannot write to its volumes")
-                        .filter(_ -> node.getVolumeList().getReadOnly()
-                                || !node.getVolumeList().getError().isEmpty()))
-                .or(() -> unfit(group, node))
+        var unusable = Operations.obstacle(state, node.getId());
+        if (unusable.isPresent()) {
+            return unusable;
+        }
+        if (!NodeEligibility.takesTasks(node)) {
+            return Optional.of(host + " is not available for new tasks");
+        }
+        if (node.getVolumeList().getReadOnly() || !node.getVolumeList().getError().isEmpty()) {
+            return Optional.of(host + " cannot write to its volumes");
+        }
+        // A node that has a copy of them has its disk.
+        if (!arriving.stream().allMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
+            var missing = VolumeRecords.missingOn(state, node.getId());
+            if (missing.isPresent()) {
+                return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");
+            }
+        }
+        return unfit(group, node)
                 .or(() -> arriving.stream()
                         .filter(name -> hasOwn(name, node.getId()))
                         .findFirst()

@@ -19,6 +19,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.ReplicaIdentity;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
@@ -85,9 +86,11 @@ public final class VolumePolicies {
 
     /** A volume that is mounted inside another gets the labels that it lacks from that one. */
     private static Mount withInherited(List<Mount> mounts, Mount mount) {
+        if (!HomeVolumes.staysWhereItIs(mount)) {
+            return mount;
+        }
         var inner = mount.toBuilder();
         NestedMounts.around(mounts, mount.getTarget())
-                .filter(_ -> HomeVolumes.staysWhereItIs(mount))
                 .ifPresent(outer -> withInherited(mounts, outer)
                         .getVolume()
                         .getLabelsMap()
@@ -177,6 +180,7 @@ public final class VolumePolicies {
                             + ". To give each a new one of its own, use name: \"" + name + "-{{.Task.Slot}}\""));
         }
         DeletedVolumes.warnings(state, revision, Replicas.of(spec)).forEach(warnings::add);
+        SlotVolumes.givenUp(state, spec, revision).forEach(warnings::add);
         if (anyIn(spec) && state.featureLevel() < FeatureLevel.V0_1_0) {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }
@@ -199,8 +203,10 @@ public final class VolumePolicies {
 
     /** Those in volumes that are copied, and those that lose data with each new task although the spec does not show it. */
     private static Stream<CopyGap> gaps(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
+        if (!HomeVolumes.hasLocal(spec.getTask())) {
+            return Stream.empty();
+        }
         var tasks = state.serviceNamed(revision.getServiceName())
-                .filter(_ -> HomeVolumes.hasLocal(spec.getTask()))
                 .map(service -> state.tasksByService(service.getId()))
                 .orElse(List.of());
         return CopyGap.of(spec, revision, 1, tasks).stream()

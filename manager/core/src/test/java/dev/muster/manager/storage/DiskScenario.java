@@ -4,12 +4,16 @@ import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.HealthProblem;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
@@ -47,8 +51,19 @@ abstract class DiskScenario {
     }
 
     void backUp() {
-        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName(VOLUME).build());
+        backUp(VOLUME);
+    }
+
+    void backUp(String volume) {
+        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName(volume).build());
         pass(15);
+    }
+
+    List<String> problems(HealthProblem.Topic topic) {
+        return Health.NONE.next(cluster.state(), UsageView.NOTHING, simulation.now()).problems().stream()
+                .filter(problem -> problem.getTopic() == topic)
+                .map(HealthProblem::getText)
+                .toList();
     }
 
     void assertRunsAfterAdvice(int steps) {

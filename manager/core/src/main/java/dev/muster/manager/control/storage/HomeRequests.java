@@ -17,6 +17,7 @@ import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.NodeName;
@@ -60,19 +61,19 @@ record HomeRequests(NewOperations begun) {
     /** Gives a numbered replica the data back that it has left on a node. What it has now is left in the same way. */
     private Volume returned(Volume volume) {
         var state = begun.state;
-        var owner = volume.getLeftBy();
+        var owner = VolumeOwner.parse(volume.getLeftBy());
         if (state.node(volume.getHome()).filter(NodeEligibility::takesTasks).isEmpty()) {
             throw refusal(volume, "cannot be adopted: " + volume.getHomeName() + " is not available for new tasks");
         }
-        state.volumeIndex().owned(volume.getName(), owner).ifPresent(present -> {
-            begun.changes.update(SlotVolumes.leave(present.toBuilder(), owner).build());
-            begun.response.addWarnings(owner + " returns to " + volume.getHomeName()
+        owner.record(state, volume.getName()).ifPresent(present -> {
+            begun.changes.update(owner.leave(state, present.toBuilder()).build());
+            begun.response.addWarnings(owner.text() + " returns to " + volume.getHomeName()
                     + ". What it has written since stays on " + present.getHomeName());
             VolumeRecords.users(state, List.of(volume.getName()), present.getHome()).stream()
                     .filter(task -> SlotVolumes.owner(state, task).equals(owner))
                     .forEach(this::replace);
         });
-        return volume.toBuilder().clearLeftBy().addOwners(owner).build();
+        return volume.toBuilder().clearLeftBy().addOwners(owner.text()).build();
     }
 
     private void replace(Task task) {

@@ -105,7 +105,7 @@ public final class KeptPlaces {
         }
         var owner = SlotVolumes.owner(state, next);
         if (SlotVolumes.owned(state, next).stream()
-                .flatMap(name -> state.volumeIndex().owned(name, owner).stream())
+                .flatMap(name -> owner.record(state, name).stream())
                 .anyMatch(volume -> volume.getHome().equals(last.getNodeId()))) {
             return true;
         }

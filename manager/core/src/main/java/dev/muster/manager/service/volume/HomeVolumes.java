@@ -1,6 +1,7 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
@@ -14,6 +15,7 @@ import dev.muster.api.template.Placeholders;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,19 +28,31 @@ public final class HomeVolumes {
 
     /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
     public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
+        for (var name : volumes) {
+            var policy = state.volumes().getOrDefault(name, Volume.getDefaultInstance()).getPolicy();
+            if (policy.hasStandby() || !policy.getSchedule().isEmpty()) {
+                return Optional.empty();
+            }
+        }
         return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY.key()
-                        + "=true lets the service start elsewhere without the data")
-                .filter(_ -> volumes.stream()
-                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
-                        .map(Volume::getPolicy)
-                        .noneMatch(policy ->
-                                policy.hasStandby() || !policy.getSchedule().isEmpty()));
+                + "=true lets the service start elsewhere without the data");
     }
 
     /** The names of these volumes for the tasks of one slot. */
     public static List<String> of(ServiceRevision revision, long slot) {
         return sources(revision)
                 .flatMap(source -> name(revision, source, slot).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The names of these volumes for the tasks of a global service on one node. */
+    static List<String> of(ServiceRevision revision, Node node) {
+        var platform = node.getDescription().getPlatform();
+        var host = new Placeholders.HostFacts(
+                node.getId(), node.getDescription().getHostname(), platform.getArchitecture(), platform.getOs());
+        return sources(revision)
+                .flatMap(source -> name(source, unknown -> expand(revision, source, host, node.getId(), unknown)).stream())
                 .distinct()
                 .toList();
     }
@@ -74,30 +88,37 @@ public final class HomeVolumes {
 
     /** The name that a mount's source has in a slot. Empty if it also depends on the node or on the task's id. */
     public static Optional<String> name(ServiceRevision revision, String source, long slot) {
-        // Nearly all names need no more than this, and loops ask for each task.
-        var plain = slot == 0 ? source : source.replace("{{.Task.Slot}}", Long.toUnsignedString(slot));
-        if (!plain.contains("{{")) {
-            return Optional.of(plain);
+        // Nearly all names need only the number, and loops ask for each task.
+        var number = Long.toUnsignedString(slot);
+        return name(slot == 0 ? source : source.replace("{{.Task.Slot}}", number), unknown -> {
+            var host = new Placeholders.HostFacts(unknown, unknown, unknown, unknown);
+            return expand(revision, source, host, slot == 0 ? unknown : number, unknown);
+        });
+    }
+
+    /** @param expansion gets a text that stands for all that is not known */
+    private static Optional<String> name(String source, UnaryOperator<String> expansion) {
+        if (!source.contains("{{")) {
+            return Optional.of(source);
         }
         try {
-            var name = expand(revision, source, slot, "a");
-            return name.equals(expand(revision, source, slot, "b")) ? Optional.of(name) : Optional.empty();
+            var name = expansion.apply("a");
+            return name.equals(expansion.apply("b")) ? Optional.of(name) : Optional.empty();
         } catch (TemplateFailure _) {
             // The node will reject the task, and say why.
             return Optional.empty();
         }
     }
 
-    /** @param unknown stands for all that is not known before the task is placed */
-    private static String expand(ServiceRevision revision, String source, long slot, String unknown) {
+    private static String expand(
+            ServiceRevision revision, String source, Placeholders.HostFacts host, String slot, String unknown) {
         return Expansion.text(
                 source,
                 Placeholders.of(
                         new Placeholders.ServiceFacts(
                                 revision.getServiceId(), revision.getServiceName(), revision.getServiceLabelsMap()),
-                        new Placeholders.HostFacts(unknown, unknown, unknown, unknown),
-                        new Placeholders.TaskFacts(
-                                unknown, unknown, slot == 0 ? unknown : Long.toUnsignedString(slot))));
+                        host,
+                        new Placeholders.TaskFacts(unknown, unknown, slot)));
     }
 
     /** Whether the mount is a local volume that may not start empty. */

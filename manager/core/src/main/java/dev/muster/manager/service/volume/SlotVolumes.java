@@ -1,6 +1,8 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
+import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Which data belongs to a slot. A slot owns the local volumes on which it has run, unless any replica may use any of them. Pure. */
 public final class SlotVolumes {
@@ -28,7 +31,10 @@ public final class SlotVolumes {
             return List.of();
         }
         var spec = state.service(task.getServiceId()).orElseThrow().getSpec();
-        return Replicas.isGlobal(spec) || isNumbered(spec, revision)
+        if (Replicas.isGlobal(spec)) {
+            return HomeVolumes.of(revision, state.node(task.getNodeId()).orElse(Node.getDefaultInstance()));
+        }
+        return isNumbered(spec, revision)
                 ? HomeVolumes.of(revision, task.getSlot())
                 : HomeVolumes.exclusive(spec, revision, task.getSlot());
     }
@@ -37,12 +43,11 @@ public final class SlotVolumes {
         return Replicas.isReplicated(spec) && ReplicaIdentity.has(revision.getTask());
     }
 
-    /** The task's slot as records name it. It outlasts the service, so a stack that is deployed anew finds its data. */
-    public static String owner(ClusterState state, Task task) {
+    public static VolumeOwner owner(ClusterState state, Task task) {
         var revision = state.revision(task);
         var spec = state.service(task.getServiceId()).orElseThrow().getSpec();
         var slot = isNumbered(spec, revision) ? Long.toUnsignedString(task.getSlot()) : "";
-        return revision.getServiceName() + "." + (Replicas.isGlobal(spec) ? task.getNodeId() : slot);
+        return new VolumeOwner(revision.getServiceName(), Replicas.isGlobal(spec) ? task.getNodeId() : slot);
     }
 
     /** Whether a replica may have written to its volumes. */
@@ -51,27 +56,6 @@ public final class SlotVolumes {
                 && !TaskStates.extra(task)
                 && TaskStates.reached(task, TaskState.TASK_STARTING)
                 && task.getStatus().getState() != TaskState.TASK_REJECTED;
-    }
-
-    public static String serviceName(String owner) {
-        return owner.substring(0, owner.lastIndexOf('.'));
-    }
-
-    /** Empty unless the owner is a numbered replica. */
-    public static Optional<Long> number(String owner) {
-        return Optional.of(owner.substring(owner.lastIndexOf('.') + 1))
-                .filter(slot -> slot.matches("\\d{1,18}"))
-                .map(Long::valueOf);
-    }
-
-    /** The slot goes on with other data. If it is numbered, and nobody shares the volume, the record remembers it. */
-    public static Volume.Builder leave(Volume.Builder volume, String owner) {
-        var others = volume.getOwnersList().stream()
-                .filter(other -> !other.equals(owner))
-                .toList();
-        return volume.clearOwners()
-                .addAllOwners(others)
-                .setLeftBy(others.isEmpty() && number(owner).isPresent() ? owner : "");
     }
 
     /** Whether the volume still has the earlier data of a replica whose service cares about it. */
@@ -85,17 +69,30 @@ public final class SlotVolumes {
     public static List<String> services(ClusterState state, VolumeOrBuilder volume) {
         return volume.getOwnersList().stream()
                 .filter(owner -> mounts(state, owner, volume.getName()))
-                .map(SlotVolumes::serviceName)
+                .map(owner -> VolumeOwner.parse(owner).service())
                 .distinct()
                 .toList();
     }
 
     private static boolean mounts(ClusterState state, String owner, String name) {
-        return state.serviceNamed(serviceName(owner))
+        return state.serviceNamed(VolumeOwner.parse(owner).service())
                 .flatMap(service -> state.revision(service.getId(), service.getRevision()))
                 .filter(revision ->
                         HomeVolumes.sources(revision).anyMatch(source -> source.equals(name) || source.contains("{{")))
                 .isPresent();
+    }
+
+    /** For a service that is about to change: a warning for each unusable volume that its only task has waited for. */
+    public static Stream<String> givenUp(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
+        var service = revision.getServiceName();
+        var kept = isNumbered(spec, revision) ? HomeVolumes.of(revision, 1) : HomeVolumes.exclusive(spec, revision, 1);
+        return VolumeRecords.names(revision, 1)
+                .filter(name -> !kept.contains(name))
+                .flatMap(name -> new VolumeOwner(service, "").record(state, name).stream())
+                .filter(volume -> !VolumeState.of(state, volume).isReadable())
+                .flatMap(volume -> VolumeAdvice.of(state, volume).stream())
+                .map(advice -> "volume " + advice.volume().getName() + " " + advice.cause() + ", and the tasks of "
+                        + service + " now start without that data");
     }
 
     /** By name, what the task's node must have before the task starts. */
@@ -113,7 +110,7 @@ public final class SlotVolumes {
     public static List<String> left(ClusterState state, Task task) {
         return owned(state, task).stream()
                 .filter(name -> state.volumeIndex()
-                        .owned(name, owner(state, task))
+                        .owned(name, owner(state, task).text())
                         .filter(volume -> !volume.getHome().equals(task.getNodeId()))
                         .isPresent())
                 .toList();
@@ -125,12 +122,19 @@ public final class SlotVolumes {
      * @param lastNode where its slot was last; empty if nowhere
      */
     public static Optional<Volume> record(ClusterState state, Task task, String name, String lastNode) {
-        var owned = state.volumeIndex().owned(name, owner(state, task));
+        var owned = owner(state, task).record(state, name);
         if (owned.isPresent()) {
             return owned;
         }
         var named = state.volumes().get(name);
         if (named == null || !VolumeRecords.binds(named) || VolumeRecords.hasOwn(state, name, lastNode)) {
+            return Optional.empty();
+        }
+        if (named.getOwnersCount() == 0
+                && !named.getHome().equals(lastNode)
+                && state.nodesWithVolume(name).contains(lastNode)
+                && DataCheck.of(named.getVersion(), state.volumeIndex().reported(name, lastNode)) == DataCheck.OTHER) {
+            // The slot was allowed to start empty there.
             return Optional.empty();
         }
         if (named.getImplicit() && !named.getHome().equals(lastNode)) {

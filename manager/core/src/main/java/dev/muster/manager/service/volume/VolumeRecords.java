@@ -1,5 +1,6 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -94,13 +95,25 @@ public final class VolumeRecords {
                 && (state.nodesWithVolume(volume.getName()).stream()
                                 .allMatch(
                                         id -> id.equals(home) || state.node(id).isEmpty())
-                        || volume.getOwnersList().stream().allMatch(owner -> owner.endsWith("." + home)));
+                        || volume.getOwnersList().stream().allMatch(owner -> VolumeOwner.parse(owner).slot().equals(home)));
     }
 
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {
         return Optional.ofNullable(state.volumes().get(name))
                 .filter(volume -> volume.getHome().equals(nodeId))
                 .or(() -> Optional.ofNullable(state.volumes().get(ownId(name, nodeId))));
+    }
+
+    /** The name of a volume in use that the node lacks. Its disk may be mounted yet, and would hide what is put there meanwhile. */
+    public static Optional<String> missingOn(ClusterState state, String nodeId) {
+        for (var volume : state.volumeIndex().homedOn(nodeId).values()) {
+            if (VolumeState.of(state, volume) instanceof VolumeState.Wrong(var check, var _)
+                    && check == DataCheck.MISSING
+                    && (volume.hasPolicy() || !SlotVolumes.services(state, volume).isEmpty())) {
+                return Optional.of(volume.getName());
+            }
+        }
+        return Optional.empty();
     }
 
     /** The names of the local volumes of a slot, with those that may start empty. */

@@ -10,6 +10,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
@@ -58,20 +59,20 @@ final class RecordOwners {
             return;
         }
         var owned = SlotVolumes.owned(state, task);
-        VolumeRecords.names(state.revision(task), task.getSlot()).forEach(name -> {
-            if (owned.contains(name)) {
-                claim(task, name);
-            } else if (runs(task)) {
-                here(name, task.getNodeId()).ifPresent(volume -> release(task, volume.toBuilder()));
-            }
-        });
+        owned.forEach(name -> claim(task, name));
+        if (runs(task)) {
+            VolumeRecords.names(state.revision(task), task.getSlot())
+                    .filter(name -> !owned.contains(name))
+                    .forEach(name -> release(task, name));
+        }
     }
 
+    /** A later task on the same node says the same, unless the service has changed. */
     private boolean isLastOfSlot(Task task) {
         return state.tasksBySlot(Slot.filed(task)).stream()
-                .noneMatch(other -> !other.getNodeId().isEmpty()
-                        && TaskTimes.created(other).isAfter(TaskTimes.created(task))
-                        && !other.getNodeId().equals(task.getNodeId()));
+                .filter(other -> !other.getNodeId().isEmpty() && TaskTimes.created(other).isAfter(TaskTimes.created(task)))
+                .allMatch(other -> other.getNodeId().equals(task.getNodeId())
+                        && (other.getRevision() == task.getRevision() || !SlotVolumes.hasStarted(other)));
     }
 
     /** Any other task says where the data was, not where it is.  */
@@ -82,8 +83,8 @@ final class RecordOwners {
     }
 
     /** Whether the service was scaled down to one task, and has not yet chosen which. */
-    private boolean hasRivals(Task task, String owner) {
-        return owner.endsWith(".")
+    private boolean hasRivals(Task task, VolumeOwner owner) {
+        return owner.isSole()
                 && state.slots(task.getServiceId()).size() > 1
                 && HomeVolumes.hasOneTaskOnNode(
                         state.service(task.getServiceId()).orElseThrow().getSpec())
@@ -104,7 +105,7 @@ final class RecordOwners {
     private void claim(Task task, String name) {
         var nodeId = task.getNodeId();
         var owner = SlotVolumes.owner(state, task);
-        var earlier = state.volumeIndex().owned(name, owner).map(Volume::getId);
+        var earlier = state.volumeIndex().owned(name, owner.text()).map(Volume::getId);
         if (earlier.equals(Optional.of(name))
                 && here(name, nodeId).filter(VolumeRecords::isSingle).isPresent()) {
             return;
@@ -129,31 +130,36 @@ final class RecordOwners {
         if (!LegacyVolumes.reportsVersions(state, nodeId)) {
             records.put(volume.build());
         } else if (claims.merge(name, 1, Integer::sum) <= MAX_OF_ONE_NAME) {
-            earlier.flatMap(records::get).ifPresent(other -> leave(other, owner, volume));
+            owner.record(state, name)
+                    .flatMap(other -> records.get(other.getId()))
+                    .ifPresent(other -> leave(other, owner, volume));
             here.ifPresent(renamed -> records.delete(renamed.getId()));
             records.get(id)
                     .filter(left -> !left.getLeftBy().isEmpty())
                     .ifPresent(left -> records.put(left.toBuilder()
                             .setId(VolumeRecords.ownId(name, left.getHome()))
                             .build()));
-            without(
-                    volume,
-                    other -> other.equals(owner)
-                            || state.serviceNamed(SlotVolumes.serviceName(other))
-                                    .isEmpty());
-            records.put(volume.addOwners(owner).clearLeftBy().build());
+            without(volume, other -> owner.supersedes(state, other));
+            if (!volume.getLeftBy().isEmpty() && !isOfOtherService(VolumeOwner.parse(volume.getLeftBy()), owner)) {
+                volume.clearLeftBy();
+            }
+            records.put(volume.addOwners(owner.text()).build());
             services.add(task.getServiceId());
         }
     }
 
+    private boolean isOfOtherService(VolumeOwner other, VolumeOwner owner) {
+        return !other.service().equals(owner.service()) && state.serviceNamed(other.service()).isPresent();
+    }
+
     /** Nothing stays behind if the same data has come to the new node. */
-    private void leave(Volume earlier, String owner, Volume.Builder next) {
-        var left = SlotVolumes.leave(earlier.toBuilder(), owner);
+    private void leave(Volume earlier, VolumeOwner owner, Volume.Builder next) {
+        var left = owner.leave(state, earlier.toBuilder());
         store(earlier.getVersion().getId().equals(next.getVersion().getId()) ? left.clearLeftBy() : left);
     }
 
     /** Whether the record of the slot's only volume can have the plain name as its id, which a move needs. */
-    private boolean takesName(String name, String owner, Optional<Volume> here) {
+    private boolean takesName(String name, VolumeOwner owner, Optional<Volume> here) {
         if (here.filter(volume -> !volume.getImplicit()).isPresent()) {
             return false;
         }
@@ -164,7 +170,7 @@ final class RecordOwners {
         if (!named.get().getImplicit()) {
             return here.isEmpty() && !VolumeRecords.hasHome(named.get());
         }
-        return named.get().getOwnersList().stream().allMatch(owner::equals);
+        return named.get().getOwnersList().stream().allMatch(other -> owner.inherits(state, VolumeOwner.parse(other)));
     }
 
     /** Empty until the volume has files. A deleted volume's record is used again at once, since it lists the copies. */
@@ -184,9 +190,18 @@ final class RecordOwners {
         return Optional.of(VolumeRecords.homed(state, volume, nodeId, now));
     }
 
-    /** For a task that may use any data. If no other service owns the volume, its backups go on with what the node has. */
+    /** For a task that may use any data: its slot no longer owns what it had, on any node. */
+    private void release(Task task, String name) {
+        var owner = SlotVolumes.owner(state, task);
+        owner.record(state, name)
+                .flatMap(earlier -> records.get(earlier.getId()))
+                .ifPresent(earlier -> store(owner.leave(state, earlier.toBuilder()).clearLeftBy()));
+        here(name, task.getNodeId()).ifPresent(volume -> release(task, volume.toBuilder()));
+    }
+
+    /** If no other service owns the volume, its backups go on with what the node has. */
     private void release(Task task, Volume.Builder volume) {
-        without(volume.clearLeftBy(), owner -> SlotVolumes.serviceName(owner).equals(task.getServiceName()));
+        without(volume.clearLeftBy(), owner -> owner.service().equals(task.getServiceName()));
         if (volume.getOwnersCount() == 0
                 && !records.isBusy(volume.getId())
                 && VolumeState.of(state, volume.build()) instanceof VolumeState.Wrong(var _, var found)
@@ -196,8 +211,8 @@ final class RecordOwners {
         store(volume);
     }
 
-    private static Volume.Builder without(Volume.Builder volume, Predicate<String> leaving) {
-        var owners = volume.getOwnersList().stream().filter(leaving.negate()).toList();
+    private static Volume.Builder without(Volume.Builder volume, Predicate<VolumeOwner> leaving) {
+        var owners = volume.getOwnersList().stream().filter(owner -> !leaving.test(VolumeOwner.parse(owner))).toList();
         return volume.clearOwners().addAllOwners(owners);
     }
 
