@@ -18,6 +18,9 @@ public enum DataCheck {
     /** The most names in the report of one node. */
     public static final int MAX_LISTED = 20_000;
 
+    /** Begins the id of a volume that was made without one. */
+    public static final String DERIVED_ID = "t-";
+
     private static final int SHORT_ID = 12;
 
     public static DataCheck of(DataVersion expected, ReportedVolume found) {

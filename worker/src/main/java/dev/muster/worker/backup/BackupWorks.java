@@ -192,7 +192,8 @@ public final class BackupWorks {
         long needed = 0;
         for (var volume : work.getVolumesList()) {
             var series = all.stream()
-                    .filter(one -> one.series().equals(volume.getSeries()))
+                    .filter(one -> one.series().equals(volume.getSeries())
+                            && !volume.getReplacedList().contains(one.dataId()))
                     .toList();
             var snapshot = Restic.newest(series, notAfter, "volume " + volume.getSeries());
             long bytes = restic.bytes(snapshot);

@@ -3,6 +3,7 @@ package dev.muster.worker.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.DataCheck;
 import dev.muster.api.Ids;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class VolumeFile {
         var root = JSON.readTree(content);
         try {
             var created = Instant.parse(root.path("createdAt").asText());
-            return root.path("id").asText(VolumeVersions.DERIVED + created.getEpochSecond() + "-" + created.getNano());
+            return root.path("id").asText(DataCheck.DERIVED_ID + created.getEpochSecond() + "-" + created.getNano());
         } catch (DateTimeParseException e) {
             throw new IOException(NAME + " is damaged", e);
         }

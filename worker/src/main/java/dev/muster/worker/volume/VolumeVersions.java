@@ -2,6 +2,7 @@ package dev.muster.worker.volume;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
@@ -11,9 +12,6 @@ import java.util.Optional;
 
 /** The id and the generation in the directory of a volume, or of a copy. */
 public final class VolumeVersions {
-    /** Begins the id of a volume that was made without one. */
-    static final String DERIVED = "t-";
-
     private static final String GENERATION = "generation";
 
     private VolumeVersions() {}
@@ -53,7 +51,7 @@ public final class VolumeVersions {
 
     /** Whether the volume may have backups that name no id. */
     public static boolean isDerived(String id) {
-        return id.startsWith(DERIVED);
+        return id.startsWith(DataCheck.DERIVED_ID);
     }
 
     /** Durably. 0 stands for no generation. */

@@ -312,6 +312,19 @@ class BackupWorksTest {
     }
 
     @Test
+    void aRestorePassesOverTheBackupsOfReplacedData() throws Exception {
+        lab.backup(volume("db"));
+        lab.volumes.remove("db", false);
+        lab.write("db", "empty");
+        lab.now = START.plusSeconds(60);
+        var replaced = lab.backup(volume("db")).getVersionsOrThrow("db");
+
+        lab.fetch(volume("db").addReplaced(replaced.getId()), Optional.empty());
+
+        assertThat(fetched("db")).hasContent("one");
+    }
+
+    @Test
     void aDiskFromBeforeTheLastBackupIsNotBackedUp() throws Exception {
         lab.write("db", "new");
         var saved = lab.backup(volume("db").setGeneration(7)).getVersionsOrThrow("db");

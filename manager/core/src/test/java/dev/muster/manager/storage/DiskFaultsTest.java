@@ -3,18 +3,27 @@ package dev.muster.manager.storage;
 import static dev.muster.manager.storage.SimulatedDisks.MEMBERS;
 import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Availability;
+import dev.muster.api.FeatureLevel;
+import dev.muster.api.HealthProblem;
 import dev.muster.api.Hooks;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.Reason;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.SimulatedDisk.Place;
@@ -113,6 +122,119 @@ class DiskFaultsTest extends DiskScenario {
         assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceOrThrow(VOLUME))
                 .startsWith("volume shop_data has outdated data")
                 .doesNotContain("muster");
+    }
+
+    @Test
+    void aHomeThatReturnsWithAnEarlierVersionStartsNothingUnchecked() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        pass(30);
+        runs(home, FeatureLevel.V0_2_0);
+        faults.oldDisk(home);
+        pass(60);
+        assertThat(cluster.task("db").getNodeId()).isEmpty();
+        assertThat(advice().ways().getFirst().text()).startsWith("upgrade " + home.node);
+
+        runs(home, FeatureLevel.CURRENT);
+        home.connect();
+        assertRunsAfterAdvice(1);
+    }
+
+    @Test
+    void nothingWaitsForAStandbyNodeThatReturnsWithAnEarlierVersion() {
+        var home = deploy(database("10s"));
+        var standby = standby();
+        runs(standby, FeatureLevel.V0_2_0);
+        standby.frozen = true;
+        standby.connect();
+
+        home.boot(home.disk);
+        pass(60);
+
+        assertThat(TaskStates.runs(cluster.task("db"))).isTrue();
+        assertThat(cluster.state().volumeIndex().reportedBy(standby.node)).isEmpty();
+    }
+
+    private void runs(SimulatedHost host, int level) {
+        host.disconnect();
+        simulation.node(host.node, node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(level)));
+    }
+
+    @Test
+    void noNewDataGoesWhereTheRightDiskWouldHideIt() {
+        var home = deploy(database("10s"));
+        var other = StorageCluster.mounting(Specs.replicated("other", 1), SimulatedDisks.LOGS, Map.of());
+        simulation.create(Specs.constrained(other.clone(), "node.id!=" + home.node));
+        pass(10);
+        simulation.update("other", _ -> other);
+        faults.toggleMount(home);
+        pass(10);
+
+        simulation.create(Specs.constrained(
+                StorageCluster.mounting(Specs.replicated("new", 1), MEMBERS, Map.of()), "node.id==" + home.node));
+        pass(10);
+
+        assertThat(cluster.task("new").getStatus().getErr()).contains("missing volumes on 1 node");
+        assertThatThrownBy(() -> cluster.move(SimulatedDisks.LOGS, home.node))
+                .hasMessageContaining("may lack its disk, since volume shop_data is missing there");
+        faults.toggleMount(home);
+        pass(10);
+        assertThat(TaskStates.runs(cluster.task("new"))).isTrue();
+    }
+
+    @Test
+    void theOldCopyOfALostVolumeStaysBeyondItsDay() {
+        var first = deploy(StorageCluster.mounting(Specs.replicated("db", 1), VOLUME, Map.of()));
+        var second = disks.host(cluster.other(first.node)).orElseThrow();
+        cluster.move(VOLUME, second.node);
+        pass(60);
+        assertThat(CopyList.areNeeded(cluster.state(), VOLUME, first.node)).isFalse();
+
+        lose(second);
+        simulation.run(Duration.ofDays(3));
+
+        assertThat(CopyList.areNeeded(cluster.state(), VOLUME, first.node)).isTrue();
+        assertThat(CopyList.old(disks.record())).hasSize(1);
+        assertRunsAfterAdvice(1);
+    }
+
+    @Test
+    void theBackupOfReplacedDataIsNotTheNewestCopy() {
+        var home = deploy(database("1h"));
+        backUp();
+        var real = disks.record().getBackups(0);
+        var replaced = real.toBuilder().setSnapshot("empty").setAt(Timestamps.of(simulation.now()));
+        replaced.getVersionBuilder().setId("other").setGeneration(Long.MAX_VALUE);
+        simulation.replace(disks.record().toBuilder().addBackups(replaced).build());
+        lose(home);
+
+        assertThat(NewestCopy.of(cluster.state(), disks.record()).backup()).contains(real);
+        var restore = cluster.calls.restore(
+                RestoreVolumeRequest.newBuilder().setName(VOLUME).build());
+        assertThat(restore.getOperations(0).getVolumes(0).getReplacedList()).containsExactly("other");
+        assertThat(restore.getWarnings(0)).contains(StorageOperations.time(real.getAt()));
+    }
+
+    @Test
+    void aDrainedStandbyNodeIsMadeAvailableBeforeThePromotion() {
+        var home = deploy(database("10s"));
+        simulation.availability(standby().node, Availability.AVAILABILITY_DRAIN);
+        lose(home);
+
+        assertThat(advice().ways())
+                .map(VolumeAdvice.Way::line)
+                .element(1)
+                .asString()
+                .endsWith("muster node update --availability active " + standby().node);
+    }
+
+    @Test
+    void aListThatIsCutIsAProblem() {
+        var home = deploy(database("10s"));
+        home.cut = true;
+        pass(5);
+
+        assertThat(problems(HealthProblem.Topic.NODE)).containsExactly("cannot report all its volumes");
     }
 
     @Test

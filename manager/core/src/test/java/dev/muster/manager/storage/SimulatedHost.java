@@ -1,6 +1,7 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.DataCheck;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageReport;
@@ -153,7 +154,8 @@ final class SimulatedHost {
 
     /** As the worker's {@code VolumeReporter} does. */
     void report() {
-        if (isLate()) {
+        var description = simulation.state().node(node).orElseThrow().getDescription();
+        if (isLate() || description.getFeatureLevel() < FeatureLevel.V0_3_0) {
             return;
         }
         var status = VolumeListStatus.newBuilder()

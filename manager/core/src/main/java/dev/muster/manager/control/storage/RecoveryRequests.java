@@ -21,6 +21,7 @@ import dev.muster.manager.storage.VolumeGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -74,14 +75,19 @@ record RecoveryRequests(NewOperations begun) {
         var group = begun.finder.group(volume);
         var beside = placeOfOthers(group)
                 .or(() -> Optional.of(source.getHome())
-                        .filter(id -> Operations.obstacle(begun.state, id).isEmpty()))
+                        .filter(id -> Operations.obstacle(begun.state, id).isEmpty()
+ && VolumeRecords.missingOn(begun.state, id).isEmpty()))
                 .orElse("");
         NewOperations.requireSingle(volume, group);
         var operation = restoring(
                 request,
                 List.of(volume),
                 begun.destination(volume, group, List.of(volume), nodeId.isEmpty() ? beside : nodeId));
-        operation.getVolumesBuilder(0).setSeries(source.getId());
+        operation
+                .getVolumesBuilder(0)
+                .setSeries(source.getId())
+                .clearReplaced()
+                .addAllReplaced(request.hasAt() ? Set.of() : NewestCopy.replacedIds(source));
         begun.begin(operation, List.of(volume));
         CopyGap.nested(begun.finder.group(source), source.getName())
                 .forEach(name -> begun.response.addWarnings("volume " + name + " is mounted inside " + source.getName()
@@ -227,7 +233,7 @@ record RecoveryRequests(NewOperations begun) {
 
     /** The newest listed backup that the request allows. A time in whole seconds includes that second. */
     private static Optional<VolumeBackup> backup(RestoreVolumeRequest request, Volume volume) {
-        return volume.getBackupsList().reversed().stream()
+        return (request.hasAt() ? volume.getBackupsList() : NewestCopy.backups(volume)).reversed().stream()
                 .filter(one -> !request.hasAt()
                         || one.getAt().getSeconds() <= request.getAt().getSeconds())
                 .findFirst();
@@ -235,7 +241,13 @@ record RecoveryRequests(NewOperations begun) {
 
     private StorageOperation.Builder restoring(RestoreVolumeRequest request, List<Volume> volumes, String to) {
         var operation = begun.of(StorageOperation.Type.RESTORE, volumes, to);
-        return request.hasAt() ? operation.setNotAfter(request.getAt()) : operation;
+        if (request.hasAt()) {
+            return operation.setNotAfter(request.getAt());
+        }
+        for (int i = 0; i < volumes.size(); i++) {
+            operation.getVolumesBuilder(i).addAllReplaced(NewestCopy.replacedIds(volumes.get(i)));
+        }
+        return operation;
     }
 
     /** Where volumes of the group are that were brought back before. */

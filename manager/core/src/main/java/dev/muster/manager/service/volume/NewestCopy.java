@@ -15,6 +15,8 @@ import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -50,10 +52,29 @@ public record NewestCopy(
                         .filter(allowed)
                         .max(Comparator.comparing((StandbyCopy copy) -> CopyList.isReachable(state, copy))
                                 .thenComparing(BY_AGE)),
-                volume.getBackupsList().stream()
-                        .filter(_ -> target)
+                (target ? backups(volume) : List.<VolumeBackup>of())
+                        .stream()
                         .max((one, other) ->
                                 compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
+    }
+
+    /** The listed backups without those of {@link #replacedIds}, oldest first. */
+    public static List<VolumeBackup> backups(Volume volume) {
+        var replaced = replacedIds(volume);
+        return volume.getBackupsList().stream()
+                .filter(backup -> !replaced.contains(backup.getVersion().getId()))
+                .toList();
+    }
+
+    /** The ids of the other data that the volume has had. Their backups count only if the present data has none. */
+    public static Set<String> replacedIds(Volume volume) {
+        var ids = new TreeSet<String>();
+        volume.getBackupsList().forEach(backup -> ids.add(backup.getVersion().getId()));
+        var present = volume.getVersion().getId();
+        // Only data from before the ids has backups without one.
+        boolean saved = ids.contains(present) || (ids.contains("") && present.startsWith(DataCheck.DERIVED_ID));
+        ids.removeAll(List.of(present, ""));
+        return saved && !present.isEmpty() ? ids : Set.of();
     }
 
     /** A volume that was set aside also has what was written after the copy of its generation. */
