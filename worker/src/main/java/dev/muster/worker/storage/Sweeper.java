@@ -79,10 +79,15 @@ final class Sweeper {
         for (var entry : entries(layout.aside())) {
             var name = ASIDE.matcher(entry.getFileName().toString());
             if (name.matches() && Long.parseLong(name.group(1)) < old.getEpochSecond()) {
-                expired.put(entry, entries(entry).stream().map(copy -> copy.getFileName().toString()).toList());
+                expired.put(
+                        entry,
+                        entries(entry).stream()
+                                .map(copy -> copy.getFileName().toString())
+                                .toList());
             }
         }
-        var allowed = mayDelete.apply(expired.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+        var allowed =
+                mayDelete.apply(expired.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
         for (var place : expired.entrySet()) {
             if (allowed.containsAll(place.getValue())) {
                 delete(place.getKey());

@@ -23,7 +23,8 @@ public final class SeparateDisks {
 
     public static boolean has(Path directory) throws IOException {
         try {
-            return !Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(content(directory), "unix:dev"));
+            return !Files.getAttribute(directory, "unix:dev")
+                    .equals(Files.getAttribute(content(directory), "unix:dev"));
         } catch (NoSuchFileException _) {
             return false;
         }

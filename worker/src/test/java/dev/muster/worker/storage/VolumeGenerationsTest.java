@@ -46,7 +46,10 @@ class VolumeGenerationsTest {
         home = new StorageLab("node1", directory.resolve("home"));
         standby = new StorageLab("node2", directory.resolve("standby"));
         session = Thread.ofVirtual().start(new FutureTask<>(() -> {
-            home.tasks.volumes.reporter().run(_ -> ReportVolumesResponse.newBuilder().setStored(true).build());
+            home.tasks
+                    .volumes
+                    .reporter()
+                    .run(_ -> ReportVolumesResponse.newBuilder().setStored(true).build());
             return null;
         }));
         home.volume("db", "echo old >file; cp -a .. ../../../snapshot; echo new >file");

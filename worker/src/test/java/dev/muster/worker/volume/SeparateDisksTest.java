@@ -76,7 +76,8 @@ class SeparateDisksTest {
 
     @Test
     void theDiskCountsIfOnlyTheRestOfTheHostIsOlder() throws Exception {
-        assertThat(after("rm -r db; mv early-db db; mount -o loop disk db/_data")).isEqualTo(DataCheck.OK);
+        assertThat(after("rm -r db; mv early-db db; mount -o loop disk db/_data"))
+                .isEqualTo(DataCheck.OK);
     }
 
     @Test
@@ -91,7 +92,8 @@ class SeparateDisksTest {
     @Test
     void aNewDiskCountsOnceItIsFilledByHand() throws Exception {
         assertThat(after("mount -o loop new-disk db/_data")).isEqualTo(DataCheck.EMPTIED);
-        assertThat(after("mount -o loop new-disk db/_data; echo new >db/_data/rows")).isEqualTo(DataCheck.OK);
+        assertThat(after("mount -o loop new-disk db/_data; echo new >db/_data/rows"))
+                .isEqualTo(DataCheck.OK);
     }
 
     @Test

@@ -70,7 +70,9 @@ class SizeLimitsTest {
         volumes.release("b", false);
         volumes.remove("db", false);
         assertThat(volumes.root()).isDirectoryNotContaining("glob:**/db");
-        volumes.reporter().new Session(_ -> ReportVolumesResponse.newBuilder().setStored(true).build()).report();
+        volumes.reporter().new Session(_ ->
+                        ReportVolumesResponse.newBuilder().setStored(true).build())
+                .report();
         assertThat(volumes.root().resolve(".removed")).isEmptyDirectory();
     }
 

@@ -50,7 +50,10 @@ class VolumeReporterTest {
     private void connect(VolumeReporter reporter) {
         session = reporter.new Session(report -> {
             reports.add(report);
-            return ReportVolumesResponse.newBuilder().setStored(stored).addNeeded("lost").build();
+            return ReportVolumesResponse.newBuilder()
+                    .setStored(stored)
+                    .addNeeded("lost")
+                    .build();
         });
     }
 

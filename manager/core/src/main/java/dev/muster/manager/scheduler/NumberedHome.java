@@ -1,7 +1,6 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.Reason;
 import dev.muster.api.Task;
@@ -22,7 +21,6 @@ import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The place of a numbered replica that has run on volumes whose names all replicas share. It returns to its data, or waits.

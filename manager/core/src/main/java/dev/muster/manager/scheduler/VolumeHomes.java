@@ -19,6 +19,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.RecordedHome;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -128,7 +129,9 @@ final class VolumeHomes {
         if (!SlotVolumes.owned(state, group.tasks().getFirst()).isEmpty()) {
             all.add(new NodeFilter(
                     Code.NODES_UNSUITABLE,
-                    (candidate, _) -> VolumeRecords.missingOn(state, candidate.node().getId()).isEmpty(),
+                    (candidate, _) -> VolumeRecords.missingOn(
+                                    state, candidate.node().getId())
+                            .isEmpty(),
                     true,
                     "missing volumes on 1 node",
                     "missing volumes on %d nodes",
@@ -163,7 +166,8 @@ final class VolumeHomes {
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
         var owner = SlotVolumes.owner(state, task);
         counts.keySet()
-                .removeIf(id -> hasLeftOver(id) || volumes.stream().anyMatch(name -> owner.meetsReplica(state, name, id)));
+                .removeIf(id ->
+                        hasLeftOver(id) || volumes.stream().anyMatch(name -> owner.meetsReplica(state, name, id)));
         int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
         return counts.entrySet().stream()
                 .filter(entry -> entry.getValue() == maximum)

@@ -12,6 +12,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.DeletedVolumes;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
@@ -221,7 +222,8 @@ public final class BackupStatus {
             if (service.getPendingDelete()) {
                 continue;
             }
-            var revision = state.revision(service.getId(), service.getRevision()).orElse(ServiceRevision.getDefaultInstance());
+            var revision =
+                    state.revision(service.getId(), service.getRevision()).orElse(ServiceRevision.getDefaultInstance());
             for (var mount : revision.getTask().getContainer().getMountsList()) {
                 var name = mount.getSource().isEmpty() ? mount.getTarget() : mount.getSource();
                 uncopied(revision, mount)
@@ -241,7 +243,8 @@ public final class BackupStatus {
             return Optional.empty();
         }
         if (mount.getType() == Mount.Type.BIND) {
-            boolean hasData = !mount.getReadOnly() && !OF_SYSTEM.matcher(mount.getSource()).matches();
+            boolean hasData = !mount.getReadOnly()
+                    && !OF_SYSTEM.matcher(mount.getSource()).matches();
             return hasData ? Optional.of("a bind mount") : Optional.empty();
         }
         if (HomeVolumes.isLocal(mount)) {

@@ -106,7 +106,8 @@ public final class Destinations {
         if (!NodeEligibility.takesTasks(node)) {
             return Optional.of(host + " is not available for new tasks");
         }
-        if (node.getVolumeList().getReadOnly() || !node.getVolumeList().getError().isEmpty()) {
+        if (node.getVolumeList().getReadOnly()
+                || !node.getVolumeList().getError().isEmpty()) {
             return Optional.of(host + " cannot write to its volumes");
         }
         // A node that has a copy of them has its disk.

@@ -17,6 +17,7 @@ import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.schedule.ScheduledJobs;
+import dev.muster.manager.service.volume.DeletedVolumes;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.service.volume.SlotVolumes;

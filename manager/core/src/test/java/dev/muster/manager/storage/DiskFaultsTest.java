@@ -157,7 +157,9 @@ class DiskFaultsTest extends DiskScenario {
 
     private void runs(SimulatedHost host, int level) {
         host.disconnect();
-        simulation.node(host.node, node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(level)));
+        simulation.node(
+                host.node,
+                node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(level)));
     }
 
     @Test

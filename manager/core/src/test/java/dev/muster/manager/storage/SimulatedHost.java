@@ -14,6 +14,7 @@ import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.Simulation;
 import java.time.Instant;
 import java.util.HashMap;

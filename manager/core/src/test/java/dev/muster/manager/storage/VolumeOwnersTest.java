@@ -79,9 +79,7 @@ class VolumeOwnersTest extends DiskScenario {
         simulation.removeNode(first.node);
         pass(30);
 
-        cluster.calls.forget(ForgetVolumeRequest.newBuilder()
-                .setName(MEMBERS)
-                .build());
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName(MEMBERS).build());
         pass(30);
 
         assertThat(running("db")).isEmpty();
@@ -138,7 +136,11 @@ class VolumeOwnersTest extends DiskScenario {
     @Test
     void aGlobalTaskExpectsTheVolumeThatIsNamedAfterItsNode() {
         var name = "logs-node1";
-        disks.host("node1").orElseThrow().disk.copies.put(Place.of(name), new Copy("first", 0, BitSet.valueOf(new long[] {1}), ""));
+        disks.host("node1")
+                .orElseThrow()
+                .disk
+                .copies
+                .put(Place.of(name), new Copy("first", 0, BitSet.valueOf(new long[] {1}), ""));
 
         deploy(mounting(Specs.global("db"), "logs-{{.Node.ID}}", Map.of()));
 

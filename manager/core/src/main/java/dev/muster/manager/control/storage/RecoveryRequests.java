@@ -76,7 +76,7 @@ record RecoveryRequests(NewOperations begun) {
         var beside = placeOfOthers(group)
                 .or(() -> Optional.of(source.getHome())
                         .filter(id -> Operations.obstacle(begun.state, id).isEmpty()
- && VolumeRecords.missingOn(begun.state, id).isEmpty()))
+                                && VolumeRecords.missingOn(begun.state, id).isEmpty()))
                 .orElse("");
         NewOperations.requireSingle(volume, group);
         var operation = restoring(
@@ -233,10 +233,11 @@ record RecoveryRequests(NewOperations begun) {
 
     /** The newest listed backup that the request allows. A time in whole seconds includes that second. */
     private static Optional<VolumeBackup> backup(RestoreVolumeRequest request, Volume volume) {
-        return (request.hasAt() ? volume.getBackupsList() : NewestCopy.backups(volume)).reversed().stream()
-                .filter(one -> !request.hasAt()
-                        || one.getAt().getSeconds() <= request.getAt().getSeconds())
-                .findFirst();
+        return (request.hasAt() ? volume.getBackupsList() : NewestCopy.backups(volume))
+                .reversed().stream()
+                        .filter(one -> !request.hasAt()
+                                || one.getAt().getSeconds() <= request.getAt().getSeconds())
+                        .findFirst();
     }
 
     private StorageOperation.Builder restoring(RestoreVolumeRequest request, List<Volume> volumes, String to) {

@@ -118,10 +118,12 @@ final class VolumeFinder {
         var named = state.volumes().getOrDefault(name, blank(name, name));
         boolean single = !VolumeRecords.hasHome(named)
                 && uses.getOrDefault(name, List.of()).stream()
-                        .allMatch(use -> use.single().contains(name) && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
+                        .allMatch(use -> use.single().contains(name)
+                                && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
         var ownId = VolumeRecords.ownId(name, nodeId);
         var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
-        return Optional.of(VolumeRecords.homed(state, volume.toBuilder(), nodeId, now).build());
+        return Optional.of(
+                VolumeRecords.homed(state, volume.toBuilder(), nodeId, now).build());
     }
 
     private boolean has(String name, String nodeId) {

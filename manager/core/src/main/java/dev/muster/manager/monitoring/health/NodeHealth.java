@@ -58,7 +58,10 @@ public final class NodeHealth {
             return Optional.of(warning(node, name, "cannot report all its volumes")
                     .setWhy((tooMany ? "It has too many." : Words.sentence(ShownText.line(list.getError())))
                             + " No numbered replica moves there.")
-                    .setFix(tooMany ? "Remove the named volumes that you do not need." : "Check the disk of its volumes.")
+                    .setFix(
+                            tooMany
+                                    ? "Remove the named volumes that you do not need."
+                                    : "Check the disk of its volumes.")
                     .build());
         }
         return Optional.empty();

@@ -35,7 +35,8 @@ public final class DivergedCopies {
         }
         boolean interrupted = Stream.of(volume.getHome(), volume.getStandby().getNodeId())
                 .flatMap(id -> state.node(id).stream())
-                .anyMatch(node -> Timestamps.instant(node.getStatus().getSince()).isAfter(DataGenerations.time(last)));
+                .anyMatch(
+                        node -> Timestamps.instant(node.getStatus().getSince()).isAfter(DataGenerations.time(last)));
         if (interrupted && volume.getSkippedCount() > 0) {
             // Managers that were restored with their memory notice the absence only after an order.
             volume.getSkippedBuilder(volume.getSkippedCount() - 1).setInterrupted(true);
@@ -84,8 +85,8 @@ public final class DivergedCopies {
         return volume.hasDivergence()
                 && (volume.getDivergence().getNodeId().equals(nodeId)
                         || versions(state.volumeIndex().reported(volume.getName(), nodeId))
-                                .anyMatch(version ->
-                                        judge(volume, version, false).isPresent()));
+                                .anyMatch(
+                                        version -> judge(volume, version, false).isPresent()));
     }
 
     /** Looks at the new report of a node other than the home. */
@@ -106,8 +107,8 @@ public final class DivergedCopies {
 
     /** Looks at a backup at the target. Returns whether it has become the newest of these copies. */
     public static boolean notice(Volume.Builder volume, VolumeBackup backup) {
-        boolean known =
-                volume.getBackupsList().stream().anyMatch(one -> one.getSnapshot().equals(backup.getSnapshot()));
+        boolean known = volume.getBackupsList().stream()
+                .anyMatch(one -> one.getSnapshot().equals(backup.getSnapshot()));
         var copy = judge(volume, backup.getVersion(), known);
         return copy.isPresent() && record(volume, copy.get().setBackupAt(backup.getAt()));
     }

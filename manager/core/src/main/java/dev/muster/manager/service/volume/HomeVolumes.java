@@ -29,7 +29,9 @@ public final class HomeVolumes {
     /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
     public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
         for (var name : volumes) {
-            var policy = state.volumes().getOrDefault(name, Volume.getDefaultInstance()).getPolicy();
+            var policy = state.volumes()
+                    .getOrDefault(name, Volume.getDefaultInstance())
+                    .getPolicy();
             if (policy.hasStandby() || !policy.getSchedule().isEmpty()) {
                 return Optional.empty();
             }
@@ -52,7 +54,8 @@ public final class HomeVolumes {
         var host = new Placeholders.HostFacts(
                 node.getId(), node.getDescription().getHostname(), platform.getArchitecture(), platform.getOs());
         return sources(revision)
-                .flatMap(source -> name(source, unknown -> expand(revision, source, host, node.getId(), unknown)).stream())
+                .flatMap(source ->
+                        name(source, unknown -> expand(revision, source, host, node.getId(), unknown)).stream())
                 .distinct()
                 .toList();
     }

@@ -54,8 +54,8 @@ public record NewestCopy(
                                 .thenComparing(BY_AGE)),
                 (target ? backups(volume) : List.<VolumeBackup>of())
                         .stream()
-                        .max((one, other) ->
-                                compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
+                                .max((one, other) ->
+                                        compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
     }
 
     /** The listed backups without those of {@link #replacedIds}, oldest first. */

@@ -34,7 +34,8 @@ public record VolumeOwner(String service, String slot) {
     private boolean isPeerOf(ClusterState state, VolumeOwner other) {
         return isNumbered()
                 && other.isNumbered()
-                && (service.equals(other.service) || state.serviceNamed(other.service).isEmpty());
+                && (service.equals(other.service)
+                        || state.serviceNamed(other.service).isEmpty());
     }
 
     /** Whether the data of the other is now this one's. */

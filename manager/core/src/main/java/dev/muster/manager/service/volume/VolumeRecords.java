@@ -95,7 +95,9 @@ public final class VolumeRecords {
                 && (state.nodesWithVolume(volume.getName()).stream()
                                 .allMatch(
                                         id -> id.equals(home) || state.node(id).isEmpty())
-                        || volume.getOwnersList().stream().allMatch(owner -> VolumeOwner.parse(owner).slot().equals(home)));
+                        || volume.getOwnersList().stream()
+                                .allMatch(
+                                        owner -> VolumeOwner.parse(owner).slot().equals(home)));
     }
 
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {
@@ -109,7 +111,8 @@ public final class VolumeRecords {
         for (var volume : state.volumeIndex().homedOn(nodeId).values()) {
             if (VolumeState.of(state, volume) instanceof VolumeState.Wrong(var check, var _)
                     && check == DataCheck.MISSING
-                    && (volume.hasPolicy() || !SlotVolumes.services(state, volume).isEmpty())) {
+                    && (volume.hasPolicy()
+                            || !SlotVolumes.services(state, volume).isEmpty())) {
                 return Optional.of(volume.getName());
             }
         }

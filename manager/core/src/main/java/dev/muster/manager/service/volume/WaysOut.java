@@ -125,7 +125,9 @@ final class WaysOut {
             }
         }
         if (found.hasVersion()) {
-            adopt(volume.getHome(), "or go on with what " + (check == DataCheck.EMPTIED ? "is left on " + home : home + " has"));
+            adopt(
+                    volume.getHome(),
+                    "or go on with what " + (check == DataCheck.EMPTIED ? "is left on " + home : home + " has"));
         } else {
             add(
                     Action.FORGET,

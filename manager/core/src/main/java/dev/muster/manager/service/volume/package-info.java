@@ -3,7 +3,7 @@
  * the loops, the commands and the dashboard all ask here.
  *
  * <p>May depend on {@code state} and {@code service}. Pure. Start reading at {@link
- * dev.muster.manager.service.volume.HomeVolumes}.
+ * dev.muster.manager.service.volume.VolumeState}.
  */
 @NullMarked
 package dev.muster.manager.service.volume;

@@ -179,7 +179,9 @@ final class DuePass {
 
     private static Optional<Instant> backupAt(Volume volume) {
         if (!volume.hasBackupFailure()) {
-            return volume.hasBackupDueAt() ? Optional.of(Timestamps.instant(volume.getBackupDueAt())) : Optional.empty();
+            return volume.hasBackupDueAt()
+                    ? Optional.of(Timestamps.instant(volume.getBackupDueAt()))
+                    : Optional.empty();
         }
         var failed = Timestamps.instant(volume.getBackupFailure().getAt());
         var schedule = volume.getPolicy().getSchedule();

@@ -70,7 +70,8 @@ final class RecordOwners {
     /** A later task on the same node says the same, unless the service has changed. */
     private boolean isLastOfSlot(Task task) {
         return state.tasksBySlot(Slot.filed(task)).stream()
-                .filter(other -> !other.getNodeId().isEmpty() && TaskTimes.created(other).isAfter(TaskTimes.created(task)))
+                .filter(other ->
+                        !other.getNodeId().isEmpty() && TaskTimes.created(other).isAfter(TaskTimes.created(task)))
                 .allMatch(other -> other.getNodeId().equals(task.getNodeId())
                         && (other.getRevision() == task.getRevision() || !SlotVolumes.hasStarted(other)));
     }
@@ -149,7 +150,8 @@ final class RecordOwners {
     }
 
     private boolean isOfOtherService(VolumeOwner other, VolumeOwner owner) {
-        return !other.service().equals(owner.service()) && state.serviceNamed(other.service()).isPresent();
+        return !other.service().equals(owner.service())
+                && state.serviceNamed(other.service()).isPresent();
     }
 
     /** Nothing stays behind if the same data has come to the new node. */
@@ -195,7 +197,8 @@ final class RecordOwners {
         var owner = SlotVolumes.owner(state, task);
         owner.record(state, name)
                 .flatMap(earlier -> records.get(earlier.getId()))
-                .ifPresent(earlier -> store(owner.leave(state, earlier.toBuilder()).clearLeftBy()));
+                .ifPresent(
+                        earlier -> store(owner.leave(state, earlier.toBuilder()).clearLeftBy()));
         here(name, task.getNodeId()).ifPresent(volume -> release(task, volume.toBuilder()));
     }
 
@@ -212,7 +215,9 @@ final class RecordOwners {
     }
 
     private static Volume.Builder without(Volume.Builder volume, Predicate<VolumeOwner> leaving) {
-        var owners = volume.getOwnersList().stream().filter(owner -> !leaving.test(VolumeOwner.parse(owner))).toList();
+        var owners = volume.getOwnersList().stream()
+                .filter(owner -> !leaving.test(VolumeOwner.parse(owner)))
+                .toList();
         return volume.clearOwners().addAllOwners(owners);
     }
 

@@ -33,7 +33,8 @@ record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
         var services = new ArrayList<Service>();
         state.service(volume.getPolicy().getServiceId()).ifPresent(services::add);
         if (volume.hasPolicy() && VolumeRecords.isSingle(volume)) {
-            services.addAll(state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume.getName())).values());
+            services.addAll(state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume.getName()))
+                    .values());
         }
         return services.stream()
                 .filter(service -> !service.getPendingDelete())

@@ -19,6 +19,7 @@ import dev.muster.api.VolumeReport;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -27,7 +28,6 @@ import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.storage.StorageCluster;
-import dev.muster.manager.storage.VolumeReports;
 import java.util.Map;
 import java.util.SplittableRandom;
 

@@ -1,4 +1,4 @@
-package dev.muster.manager.scheduler;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Node;
@@ -6,11 +6,6 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
-import dev.muster.manager.service.fit.FilterDetails;
-import dev.muster.manager.service.volume.LegacyVolumes;
-import dev.muster.manager.service.volume.SlotVolumes;
-import dev.muster.manager.service.volume.VolumeAdvice;
-import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
@@ -23,9 +18,9 @@ import java.util.Optional;
  *
  * @param records of those volumes that only this task of its service uses
  */
-record RecordedHome(ClusterState state, List<Volume> records) {
+public record RecordedHome(ClusterState state, List<Volume> records) {
     /** @param lastNode where the task's slot was last */
-    static RecordedHome of(ClusterState state, Task task, List<String> names, String lastNode) {
+    public static RecordedHome of(ClusterState state, Task task, List<String> names, String lastNode) {
         return new RecordedHome(
                 state,
                 names.stream()
@@ -34,18 +29,18 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                         .toList());
     }
 
-    Optional<Node> node() {
+    public Optional<Node> node() {
         return records.stream().findFirst().flatMap(volume -> state.node(volume.getHome()));
     }
 
-    boolean has(String name, String nodeId) {
+    public boolean has(String name, String nodeId) {
         return records.stream()
                 .anyMatch(volume ->
                         volume.getName().equals(name) && volume.getHome().equals(nodeId));
     }
 
     /** Why the task cannot be placed anywhere now. For wrong data it waits on its node, which alone knows when that changes. */
-    Optional<Explained> obstacle() {
+    public Optional<Explained> obstacle() {
         var held = records.stream().flatMap(volume -> held(volume).stream()).findFirst();
         if (held.isPresent()) {
             return held;
@@ -79,11 +74,7 @@ record RecordedHome(ClusterState state, List<Volume> records) {
                         Code.VOLUME_HELD,
                         volume.getName(),
                         "volume " + volume.getName() + " is held for the "
-                                + StorageOperations.title(
-                                        operation,
-                                        id -> state.node(id)
-                                                .map(FilterDetails::name)
-                                                .orElse(id))));
+                                + StorageOperations.title(operation, id -> NodeName.of(state, id))));
     }
 
     private Optional<Explained> apart() {

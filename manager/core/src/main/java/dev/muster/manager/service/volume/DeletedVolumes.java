@@ -1,12 +1,9 @@
-package dev.muster.manager.storage;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
-import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.NewestCopy;
-import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -20,7 +17,7 @@ public final class DeletedVolumes {
     private DeletedVolumes() {}
 
     /** Empty unless the volume was deleted, no node has a new one, and there is a copy. */
-    static Optional<String> advice(ClusterState state, Volume volume) {
+    public static Optional<String> advice(ClusterState state, Volume volume) {
         boolean deleted = VolumeRecords.isSingle(volume)
                 && !VolumeRecords.hasHome(volume)
                 && volume.getHeldBy().isEmpty()
@@ -29,7 +26,7 @@ public final class DeletedVolumes {
     }
 
     /** For each copy of data that the volume no longer has, except the one that {@link #advice} names. */
-    static Stream<String> earlierData(ClusterState state, Volume volume) {
+    public static Stream<String> earlierData(ClusterState state, Volume volume) {
         var newest = NewestCopy.toBringBack(state, volume);
         var first = newest.standby().orElse(StandbyCopy.getDefaultInstance());
         return CopyList.existing(state, volume).stream()
@@ -39,7 +36,7 @@ public final class DeletedVolumes {
     }
 
     /** For a service that is about to be deployed. */
-    static Stream<String> warnings(ClusterState state, ServiceRevision revision, long replicas) {
+    public static Stream<String> warnings(ClusterState state, ServiceRevision revision, long replicas) {
         if (state.volumes().isEmpty()) {
             return Stream.empty();
         }

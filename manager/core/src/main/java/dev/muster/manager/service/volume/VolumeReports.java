@@ -1,4 +1,4 @@
-package dev.muster.manager.storage;
+package dev.muster.manager.service.volume;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.DataCheck;
@@ -11,10 +11,6 @@ import dev.muster.api.ReportedVolume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.container.MountRules;
-import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.DataGenerations;
-import dev.muster.manager.service.volume.DivergedCopies;
-import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
