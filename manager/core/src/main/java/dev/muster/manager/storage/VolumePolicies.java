@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,21 +105,29 @@ public final class VolumePolicies {
         return inner.build();
     }
 
-    /** The policies of a slot's volumes, by name. Earlier versions took any label: one that is wrong asks for nothing. */
+    /** The policies of a slot's volumes, by name. */
     public static Map<String, VolumePolicy> of(ServiceRevision revision, long slot) {
+        return of(revision, slot, bySource(revision));
+    }
+
+    /** The same from {@link #bySource}, which takes longer and is the same for all slots. */
+    public static Map<String, VolumePolicy> of(ServiceRevision revision, long slot, Map<String, VolumePolicy> bySource) {
         var policies = new TreeMap<String, VolumePolicy>();
+        bySource.forEach((source, policy) -> HomeVolumes.name(revision, source, slot)
+                .ifPresent(name -> policies.putIfAbsent(name, policy.toBuilder().setSlot(slot).build())));
+        return policies;
+    }
+
+    /** Earlier versions took any label: one that is wrong asks for nothing. */
+    public static Map<String, VolumePolicy> bySource(ServiceRevision revision) {
+        var policies = new LinkedHashMap<String, VolumePolicy>();
         var mounts = revision.getTask().getContainer().getMountsList();
-        mounts.stream()
-                .map(mount -> withInherited(mounts, mount))
-                .filter(VolumePolicies::isLabelled)
-                .filter(mount -> problem(mount).isEmpty())
-                .forEach(mount -> HomeVolumes.name(revision, mount.getSource(), slot)
-                        .ifPresent(name -> policies.putIfAbsent(
-                                name,
-                                read(mount)
-                                        .setServiceId(revision.getServiceId())
-                                        .setSlot(slot)
-                                        .build())));
+        for (var own : mounts) {
+            var mount = withInherited(mounts, own);
+            if (isLabelled(mount) && problem(mount).isEmpty()) {
+                policies.putIfAbsent(mount.getSource(), read(mount).setServiceId(revision.getServiceId()).build());
+            }
+        }
         return policies;
     }
 

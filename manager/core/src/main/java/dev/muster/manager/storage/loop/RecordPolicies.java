@@ -4,6 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
@@ -17,12 +18,33 @@ import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Gives the records the policies that the labels of their services ask for. One thread, one pass. */
-record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
+final class RecordPolicies {
+    private final ClusterState state;
+    private final Instant now;
+    private final RecordChanges records;
+
+    /** By the id of the service. */
+    private final Map<String, Map<String, VolumePolicy>> parsed = new HashMap<>();
+
+    RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
+        this.state = state;
+        this.now = now;
+        this.records = records;
+    }
+
+    /** @param revision the current one of its service */
+    private Map<String, VolumePolicy> policies(ServiceRevision revision, long slot) {
+        var bySource = parsed.computeIfAbsent(revision.getServiceId(), _ -> VolumePolicies.bySource(revision));
+        return VolumePolicies.of(revision, slot, bySource);
+    }
+
     /** For a record whose service has changed. */
     Volume follow(Volume volume) {
         return volume.getImplicit() ? volume : withPolicy(volume, wanted(volume));
@@ -40,7 +62,7 @@ record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
                 .filter(service -> !service.getPendingDelete())
                 .flatMap(service -> state.revision(service.getId(), service.getRevision()).stream())
                 .flatMap(revision -> Stream.ofNullable(
-                        VolumePolicies.of(revision, volume.getPolicy().getSlot())
+                        policies(revision, volume.getPolicy().getSlot())
                                 .get(volume.getName())))
                 .findFirst();
     }
@@ -94,7 +116,7 @@ record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
                 continue;
             }
             var single = HomeVolumes.exclusive(service.getSpec(), revision, task.getSlot());
-            VolumePolicies.of(revision, task.getSlot()).forEach((name, policy) -> {
+            policies(revision, task.getSlot()).forEach((name, policy) -> {
                 if (used.contains(name) && (runs || state.nodesWithVolume(name).equals(Set.of(nodeId)))) {
                     var volume = recordOn(name, nodeId, single.contains(name));
                     // A job that has completed, or a task that is being replaced, says where the data was, not where it
@@ -115,7 +137,7 @@ record RecordPolicies(ClusterState state, Instant now, RecordChanges records) {
         for (var name : HomeVolumes.exclusive(service.getSpec(), revision, slot)) {
             var volume = records.get(name).orElse(Volume.getDefaultInstance());
             if (!volume.hasPolicy() && VolumeRecords.hasHome(volume)) {
-                Optional.ofNullable(VolumePolicies.of(revision, slot).get(name))
+                Optional.ofNullable(policies(revision, slot).get(name))
                         .ifPresent(policy -> records.put(withPolicy(volume, Optional.of(policy))));
             }
         }

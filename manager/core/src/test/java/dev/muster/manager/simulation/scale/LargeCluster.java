@@ -1,6 +1,7 @@
 package dev.muster.manager.simulation.scale;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.BackupTarget;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
@@ -14,6 +15,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.manager.loop.LoopDriver;
@@ -52,6 +54,7 @@ public final class LargeCluster {
         builder.put(Cluster.newBuilder()
                 .setId("cluster")
                 .setFeatureLevel(FeatureLevel.CURRENT)
+                .setBackupTarget(BackupTarget.newBuilder().setSetAt(Timestamps.of(Simulation.START)))
                 .build());
         builder.put(ingress());
         for (int i = 0; i < nodes; i++) {
