@@ -176,8 +176,11 @@ record OperationResult(
                 && operation.getReport().containsVersions(volume.getName())) {
             volume.setVersion(version(volume));
         }
-        if (operation.getType() == StorageOperation.Type.MOVE) {
-            volume.addAllSkipped(before.getSkippedList());
+        if (operation.getType() == StorageOperation.Type.RESTORE) {
+            // The record may not list the backup, nor the earlier ones.
+            volume.clearSkipped().clearDivergence();
+        } else if (operation.getType() == StorageOperation.Type.MOVE) {
+            volume.clearSkipped().addAllSkipped(before.getSkippedList());
             if (before.hasDivergence()) {
                 volume.setDivergence(before.getDivergence());
             }

@@ -208,6 +208,7 @@ final class SimulatedDisks {
                 || host.node.equals(record().getHome())
                 || (awaitsStandby
                         && host.node.equals(record().getStandby().getNodeId())
+                        && host.unmounted == null
                         && !NodeEligibility.unreachable(cluster.state().node(host.node)));
     }
 

@@ -161,7 +161,7 @@ public final class CopyList {
     static Optional<String> madeAnew(ClusterState state, Volume volume) {
         return state.volumeIndex().reportedAs(volume.getName()).values().stream()
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OTHER
-                        && found.getVersion().getGeneration() > volume.getIssued())
+                        && DivergedCopies.isForeign(volume, found.getVersion().getGeneration()))
                 .filter(found -> state.node(found.getNodeId()).isPresent()
                         && !VolumeRecords.hasOwn(state, volume.getName(), found.getNodeId()))
                 .max(Comparator.comparingLong(found -> found.getVersion().getGeneration()))

@@ -12,6 +12,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,10 +56,41 @@ public final class DivergedCopies {
         }
     }
 
+    /** A user has chosen among the known copies of this data. Later ones may still turn up. */
+    static void acceptKnown(ClusterState state, Volume.Builder volume) {
+        var listed = Stream.concat(
+                Stream.of(volume.getStandby().getVersion()),
+                volume.getBackupsList().stream().map(VolumeBackup::getVersion));
+        var known = LongStream.concat(DataGenerations.known(state, volume), listed.mapToLong(DataVersion::getGeneration))
+                .toArray();
+        for (var range : volume.getSkippedBuilderList()) {
+            range.setAbove(LongStream.of(known)
+                    .filter(generation -> generation < range.getBelow())
+                    .reduce(range.getAbove(), Math::max));
+        }
+    }
+
+    /** For data that the record has not known so far. Nobody has been told of its copies. */
+    static void noticeAll(ClusterState state, Volume.Builder volume) {
+        DataGenerations.reports(state, volume).stream()
+                .filter(found -> !found.getNodeId().equals(volume.getHome()))
+                .forEach(found -> notice(state, volume, found));
+    }
+
     private static int[] positions(VolumeOrBuilder volume, boolean interrupted) {
         return IntStream.range(0, volume.getSkippedCount())
                 .filter(i -> volume.getSkipped(i).getInterrupted() == interrupted)
                 .toArray();
+    }
+
+    /** Whether it is certain that these managers have not named the generation. */
+    static boolean isForeign(Volume volume, long generation) {
+        return generation > volume.getIssued()
+                || volume.getSkippedList().stream().anyMatch(range -> !range.getMerged() && has(range, generation));
+    }
+
+    private static boolean has(Volume.Skipped range, long generation) {
+        return generation > range.getAbove() && generation < range.getBelow();
     }
 
     /** @param known whether the managers have heard of this copy before, which is enough for a merged range */
@@ -69,7 +101,7 @@ public final class DivergedCopies {
             return Optional.empty();
         }
         return volume.getSkippedList().stream()
-                .filter(range -> generation > range.getAbove() && generation < range.getBelow())
+                .filter(range -> has(range, generation))
                 .filter(range -> !(known && range.getMerged()))
                 .findFirst()
                 .map(range ->

@@ -6,6 +6,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
@@ -78,16 +79,26 @@ public record RecordedHome(ClusterState state, List<Volume> records) {
     }
 
     private Optional<Explained> apart() {
-        return records.stream()
-                .filter(volume -> !volume.getHome().equals(records.getFirst().getHome()))
+        if (records.stream().map(Volume::getHome).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        var staying = records.stream().filter(this::takesOthers).findFirst().orElse(records.getFirst());
+        var moving = records.stream()
+                .filter(volume -> !volume.getHome().equals(staying.getHome()))
                 .findFirst()
-                .map(other -> Explained.of(
-                        Code.VOLUME_ELSEWHERE,
-                        other.getName(),
-                        "volume " + other.getName() + " is on " + other.getHomeName() + ", but volume "
-                                + records.getFirst().getName() + " is on "
-                                + records.getFirst().getHomeName() + ": muster volume move " + other.getName() + " "
-                                + VolumeAdvice.reference(
-                                        state, records.getFirst().getHome())));
+                .orElseThrow();
+        return Optional.of(Explained.of(
+                Code.VOLUME_ELSEWHERE,
+                moving.getName(),
+                "volume " + moving.getName() + " is on " + moving.getHomeName() + ", but volume " + staying.getName()
+                        + " is on " + staying.getHomeName() + ": muster volume move " + moving.getName() + " "
+                        + VolumeAdvice.reference(state, staying.getHome())));
+    }
+
+    private boolean takesOthers(Volume volume) {
+        return state.node(volume.getHome())
+                .filter(node -> NodeEligibility.takesTasks(node) && !node.getVolumeList().getReadOnly())
+                .isPresent()
+                && VolumeRecords.missingOn(state, volume.getHome()).isEmpty();
     }
 }

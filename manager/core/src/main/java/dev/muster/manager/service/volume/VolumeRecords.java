@@ -56,14 +56,21 @@ public final class VolumeRecords {
 
     /** The record with the node as its home, and with the data that is there. */
     public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
+        var id = volume.getVersion().getId();
+        boolean sameData = volume.hasVersion()
+                && state.volumeIndex().reported(volume.getName(), nodeId).getVersion().getId().equals(id);
         volume.setHome(nodeId)
                 .setHomeName(NodeName.of(state, nodeId))
                 .setHomedAt(Timestamps.of(now))
                 .setGeneration(volume.getGeneration() + 1)
                 .clearVersion()
-                .clearSkipped()
                 .clearDivergence();
-        return identified(state, volume, now);
+        if (sameData) {
+            DivergedCopies.acceptKnown(state, identified(state, volume, now));
+        } else {
+            DivergedCopies.noticeAll(state, identified(state, volume.clearSkipped(), now));
+        }
+        return volume;
     }
 
     /** The record with the version that its home has reported, if any. What other nodes have now counts as older. */
@@ -71,7 +78,6 @@ public final class VolumeRecords {
         var found = state.volumeIndex().reported(volume.getName(), volume.getHome());
         if (found.hasVersion()) {
             DataGenerations.issue(state, volume.setVersion(found.getVersion()), now);
-            volume.clearSkipped();
         }
         return volume;
     }

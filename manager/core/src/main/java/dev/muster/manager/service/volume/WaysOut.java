@@ -200,15 +200,17 @@ final class WaysOut {
             repair(id, "start " + host(id) + ", which has its newest data");
             return false;
         }
-        adopt(
-                id,
-                (later.isPresent()
-                                ? "use the newer volume of that name on "
-                                : NodeEligibility.unreachable(state.node(volume.getHome()))
-                                        ? "use the same data on "
-                                        : "use its newest data on ")
-                        + (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "")
-                        + host(id));
+        var there = (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "") + host(id);
+        if (later.isPresent()) {
+            adopt(id, "use the newer volume of that name on " + there);
+        } else if (!NodeEligibility.unreachable(state.node(volume.getHome()))) {
+            adopt(id, "use its newest data on " + there);
+        } else if (state.node(volume.getHome()).isEmpty()) {
+            adopt(id, "use the same data on " + there);
+        } else {
+            adopt(id, "if its disk has moved, use the same data on " + there);
+            repair(volume.getHome(), "if that is only a clone, start " + home + ", which may have later writes");
+        }
         return true;
     }
 
