@@ -15,6 +15,8 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -31,8 +33,8 @@ public final class ArpProbes implements AutoCloseable {
     /** Ethernet, IPv4, the lengths of their addresses, and the operation "request". */
     private static final byte[] HEADER = {0, 1, 8, 0, 6, 4, 0, 1};
 
-    private static final int ARP_BYTES = 28;
-    private static final int SENDER_OFFSET = 14;
+    static final int ARP_BYTES = 28;
+    static final int SENDER_OFFSET = 14;
     private static final int TARGET_OFFSET = 24;
 
     private final OverlayBridge ingress;
@@ -42,29 +44,41 @@ public final class ArpProbes implements AutoCloseable {
     public ArpProbes(NetworkNamespace host, OverlayBridge ingress) {
         this.ingress = ingress;
         this.sender = ingress.namespace().call(() -> Libc.socket(AF_PACKET, SOCK_DGRAM_NONBLOCK_CLOEXEC, 0));
-        this.receiver =
-                host.call(() -> Libc.socket(AF_PACKET, SOCK_DGRAM_NONBLOCK_CLOEXEC, Short.reverseBytes(ETH_P_ARP)));
+        this.receiver = host.call(ArpProbes::openReceiver);
         try (var arena = Arena.ofConfined()) {
             Libc.setSocketOption(sender, SOL_SOCKET, SO_SNDBUFFORCE, arena.allocateFrom(JAVA_INT, BUFFER_BYTES));
             Libc.setSocketOption(receiver, SOL_SOCKET, SO_RCVBUFFORCE, arena.allocateFrom(JAVA_INT, BUFFER_BYTES));
-            receiveOnlyAnswers(arena);
+            receiveOnlyAnswers(receiver, arena, Map.of());
         } catch (KernelException e) {
             close();
             throw e;
         }
     }
 
-    /** A probe has no sender address, so its answer is the only packet whose target is 0.0.0.0. */
-    private void receiveOnlyAnswers(Arena arena) {
-        // Classic BPF: load the target; if it is 0, keep the packet; else drop it.
-        int[][] program = {{0x20, 0, TARGET_OFFSET}, {0x15, 1, 0}, {0x06, 0, ARP_BYTES}, {0x06, 0, 0}};
-        var code = arena.allocate(program.length * 8L, 8);
+    static int openReceiver() {
+        return Libc.socket(AF_PACKET, SOCK_DGRAM_NONBLOCK_CLOEXEC, Short.reverseBytes(ETH_P_ARP));
+    }
+
+    /**
+     * A probe has no sender address, so its answer is the only packet whose target is 0.0.0.0.
+     *
+     * @param words what else a packet must have, by offset
+     */
+    static void receiveOnlyAnswers(int receiver, Arena arena, Map<Integer, Integer> words) {
+        var wanted = new HashMap<>(words);
+        wanted.put(TARGET_OFFSET, 0);
+        int steps = 3 * wanted.size() + 1;
+        var code = arena.allocate(steps * 8L, 8);
         var bytes = code.asByteBuffer().order(ByteOrder.nativeOrder());
-        for (var step : program) {
-            bytes.putShort((short) step[0]).put((byte) 0).put((byte) step[1]).putInt(step[2]);
-        }
+        // Classic BPF: load a word; if it is right, skip a step; drop the packet. At the end, keep it.
+        wanted.forEach((offset, word) -> {
+            bytes.putShort((short) 0x20).putShort((short) 0).putInt(offset);
+            bytes.putShort((short) 0x15).put((byte) 1).put((byte) 0).putInt(word);
+            bytes.putShort((short) 0x06).putShort((short) 0).putInt(0);
+        });
+        bytes.putShort((short) 0x06).putShort((short) 0).putInt(ARP_BYTES);
         var filter = arena.allocate(16, 8);
-        filter.set(JAVA_SHORT, 0, (short) program.length);
+        filter.set(JAVA_SHORT, 0, (short) steps);
         filter.set(ADDRESS, 8, code);
         Libc.setSocketOption(receiver, SOL_SOCKET, SO_ATTACH_FILTER, filter);
     }
@@ -76,20 +90,24 @@ public final class ArpProbes implements AutoCloseable {
 
     public void ask(Collection<Ipv4> addresses) {
         var own = new Mac(ingress.shape().nodeAddress().address());
+        for (var address : addresses) {
+            var _ = send(sender, OverlayBridge.TUNNEL_INDEX, own.octets(), new Mac(address).octets(), address);
+        }
+    }
+
+    /** Sends a probe from one hardware address to another; false if that fails. */
+    static boolean send(int socket, int link, byte[] from, byte[] to, Ipv4 address) {
+        var request = ByteBuffer.allocate(ARP_BYTES).put(HEADER).put(from).put(TARGET_OFFSET, address.octets());
+        var target = ByteBuffer.allocate(20).order(ByteOrder.nativeOrder());
+        target.putShort((short) AF_PACKET)
+                .putShort(Short.reverseBytes(ETH_P_ARP))
+                .putInt(link);
+        target.put(11, (byte) 6).put(12, to);
         try (var arena = Arena.ofConfined()) {
-            for (var address : addresses) {
-                var request = ByteBuffer.allocate(ARP_BYTES).put(HEADER).put(own.octets());
-                request.put(TARGET_OFFSET, address.octets());
-                var to = ByteBuffer.allocate(20).order(ByteOrder.nativeOrder());
-                to.putShort((short) AF_PACKET)
-                        .putShort(Short.reverseBytes(ETH_P_ARP))
-                        .putInt(OverlayBridge.TUNNEL_INDEX);
-                to.put(11, (byte) 6).put(12, new Mac(address).octets());
-                var _ = Libc.sendTo(
-                        sender,
-                        arena.allocateFrom(JAVA_BYTE, request.array()),
-                        arena.allocateFrom(JAVA_BYTE, to.array()));
-            }
+            return Libc.sendTo(
+                    socket,
+                    arena.allocateFrom(JAVA_BYTE, request.array()),
+                    arena.allocateFrom(JAVA_BYTE, target.array()));
         }
     }
 
