@@ -109,7 +109,10 @@ public final class NodeHealth {
     }
 
     static Optional<HealthProblem> cloned(ClusterState state, Node node) {
-        if (node.getClonesCount() == 0) {
+        // A node that is down cannot report the end of a conflict.
+        boolean conflict =
+                node.getDescription().hasAddressConflict() && node.getStatus().getState() != NodeState.NODE_DOWN;
+        if (node.getClonesCount() == 0 && !conflict) {
             return Optional.empty();
         }
         var name = NodeName.of(state, node.getId());
@@ -117,13 +120,18 @@ public final class NodeHealth {
                 .map(NodeHost::getAddress)
                 .distinct()
                 .toList());
-        return Optional.of(
-                Problems.of(Topic.CLONE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, "has a clone")
-                        .setWhy("The node is at " + node.getStatus().getAddress()
-                                + ". The managers refuse another host with its identity, at " + others + ".")
-                        .setFix(
-                                "Switch the clone off, or make it a new node. Run this on it, remove its copies of the volumes, and join: muster swarm leave --force")
-                        .build());
+        var other = node.getDescription().getAddressConflict();
+        return Optional.of(Problems.of(
+                        Topic.CLONE, node.getId(), Mark.WARN, node.getMeta().getUpdatedAt(), name, "has a clone")
+                .setWhy(
+                        conflict
+                                ? ShownText.line("Another host, with the MAC address " + other.getMac()
+                                        + ", also has the node's address " + other.getAddress() + ".")
+                                : "The node is at " + node.getStatus().getAddress()
+                                        + ". The managers refuse another host with its identity, at " + others + ".")
+                .setFix("Switch the clone off, or make it a new node" + (conflict ? " with its own IP address" : "")
+                        + ". Run this on it, remove its copies of the volumes, and join: muster swarm leave --force")
+                .build());
     }
 
     static HealthProblem disk(ClusterState state, String nodeId, LowDisk disk) {

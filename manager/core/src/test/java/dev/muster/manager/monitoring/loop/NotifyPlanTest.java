@@ -193,6 +193,25 @@ class NotifyPlanTest {
     }
 
     @Test
+    void reportsACloneThatHasTheAddressOfItsNode() {
+        cluster.node("node2", node -> {
+            node.getDescriptionBuilder()
+                    .getAddressConflictBuilder()
+                    .setAddress("192.0.2.2")
+                    .setMac("02:00:00:00:00:09");
+            return node;
+        });
+        assertThat(messages())
+                .singleElement()
+                .asString()
+                .contains("node2 has a clone", "192.0.2.2", "02:00:00:00:00:09", "own IP address");
+        cluster.node(
+                "node2",
+                node -> node.setDescription(node.getDescription().toBuilder().clearAddressConflict()));
+        expect("Resolved: Node node2 no longer has a clone");
+    }
+
+    @Test
     void aLostNodeWithFortyServicesIsOneMessage() {
         for (int i = 0; i < 40; i++) {
             var spec = Specs.replicated("web" + i, 1);
