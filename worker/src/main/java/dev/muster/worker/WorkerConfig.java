@@ -139,6 +139,13 @@ public record WorkerConfig(
                 sources.secureRandom());
     }
 
+    /** Keeps the worker from resuming its cluster's tasks and networks, unless they may be running and have to be stopped. */
+    public void forgetAssignments() {
+        if (NodeParts.isFirstSinceBoot(this)) {
+            Journal.open(journalDir()).clear();
+        }
+    }
+
     Path journalDir() {
         return dataDir.resolve("journal");
     }

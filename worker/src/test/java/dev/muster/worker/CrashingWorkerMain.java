@@ -15,6 +15,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** A worker in a process of its own, to be killed: HOME NAME HOSTS MANAGER. */
@@ -41,7 +42,7 @@ public final class CrashingWorkerMain {
         }
         worker.connect(
                 new ManagerLinks(new TlsContexts(identity, InstantSource.system()), loops),
-                new AgentConfig(List.of(manager), "", () -> false),
+                new AgentConfig(List.of(manager), "", () -> false, () -> false, Optional::empty),
                 new Silent());
     }
 

@@ -43,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,7 +92,7 @@ class WorkerNodeRealTest {
     private void connect() {
         worker.connect(
                 new ManagerLinks(cluster.tls("node1", NodeRole.ROLE_WORKER), loops),
-                new AgentConfig(List.of(manager.address()), "", () -> false),
+                new AgentConfig(List.of(manager.address()), "", () -> false, () -> false, Optional::empty),
                 new CrashingWorkerMain.Silent());
         await("session", () -> manager.hasAssignments() && manager.hasSubscriptions());
     }

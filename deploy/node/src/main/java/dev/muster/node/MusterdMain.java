@@ -14,6 +14,7 @@ import dev.muster.node.host.DaemonFile;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.DockerLinks;
 import dev.muster.node.host.Host;
+import dev.muster.node.member.AddressGuard;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.node.metrics.MetricsSite;
@@ -95,7 +96,7 @@ public final class MusterdMain {
             DockerLinks.make(Path.of(DockerDirectory.PATH), options.dataDir)
                     .forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem));
         }
-        Host host = new Host(options, build, resolver, sources);
+        Host host = new Host(options, build, resolver, sources, AddressGuard.isClone(options.dataDir));
         ClusterPart part = new ClusterPart(host);
         MetricsRoutes pages = new MetricsRoutes(host, part);
         RemoteApi remote = new RemoteApi(host, part, pages);

@@ -188,7 +188,7 @@ public final class Agent implements AutoCloseable {
                     storage,
                     node,
                     sessionFile,
-                    () -> describe(sessionFile),
+                    () -> describe(sessionFile, config),
                     descriptionChanges,
                     usage,
                     this::resend,
@@ -198,9 +198,10 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private NodeDescription describe(SessionFile sessionFile) {
+    private NodeDescription describe(SessionFile sessionFile, AgentConfig config) {
         var described = description.get().toBuilder().addAllProblems(applier.problems(sessionFile.retry()));
         node.proxy().status().ifPresent(described::setProxy);
+        config.conflict().get().ifPresent(described::setAddressConflict);
         return described.addAllFloatingAddresses(node.addresses().reports()).build();
     }
 

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds a manager and runs one session after another, on one thread, until that thread is interrupted. Sessions call
- * back from their own threads.
+ * Finds a manager and runs one session after another, on one thread, until that thread is interrupted or the host is
+ * silenced. Sessions call back from their own threads.
  */
 final class ManagerConnection {
     private static final Logger LOG = System.getLogger(ManagerConnection.class.getName());
@@ -88,6 +88,10 @@ final class ManagerConnection {
     void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
+                if (config.silenced().getAsBoolean()) {
+                    endTasks("this host is a clone");
+                    return;
+                }
                 var pause = attempt();
                 if (!pause.isZero() && never.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
                     return;
@@ -153,7 +157,9 @@ final class ManagerConnection {
      */
     void announceRestart() throws InterruptedException {
         try {
-            announceToLeader();
+            if (!config.silenced().getAsBoolean()) {
+                announceToLeader();
+            }
         } finally {
             search.disconnect();
         }

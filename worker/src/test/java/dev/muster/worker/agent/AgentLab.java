@@ -144,7 +144,7 @@ final class AgentLab implements AutoCloseable {
     void connect(String... addresses) {
         agent.connect(
                 new ManagerLinks(CLUSTER.tls("node1", NodeRole.ROLE_WORKER), loops),
-                new AgentConfig(List.of(addresses), "", () -> false),
+                new AgentConfig(List.of(addresses), "", () -> false, () -> false, Optional::empty),
                 heard);
     }
 

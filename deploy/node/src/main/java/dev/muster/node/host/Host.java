@@ -46,9 +46,15 @@ public final class Host implements AutoCloseable {
     /**
      * Adopts the containers that an earlier daemon left.
      *
+     * @param clone whether the host has the identity and the address of another, so that its networks must not start
      * @throws IllegalStateException if the host lacks something that every container needs
      */
-    public Host(DaemonOptions options, BuildFacts build, SandboxResolver resolver, TimeAndRandomness sources) {
+    public Host(
+            DaemonOptions options,
+            BuildFacts build,
+            SandboxResolver resolver,
+            TimeAndRandomness sources,
+            boolean clone) {
         this.options = options;
         this.build = build;
         this.sources = sources;
@@ -57,6 +63,9 @@ public final class Host implements AutoCloseable {
         this.warnings = preflight(config);
         this.meters = new PrometheusMeterRegistry(
                 PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MeterClock(sources));
+        if (clone) {
+            config.forgetAssignments();
+        }
         this.worker = WorkerNode.start(
                 config,
                 resolver,

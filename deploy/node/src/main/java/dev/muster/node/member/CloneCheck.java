@@ -17,15 +17,22 @@ final class CloneCheck {
     private final Membership membership;
     private final Supplier<HostAddresses> addresses;
     private final ManagerReach.Probe probe;
+    private final AddressGuard guard;
 
     /** It lasts until the leader accepts this host, because the original is silent whenever it restarts. */
     private volatile String finding = "";
 
-    CloneCheck(String nodeId, Membership membership, Supplier<HostAddresses> addresses, ManagerReach.Probe probe) {
+    CloneCheck(
+            String nodeId,
+            Membership membership,
+            Supplier<HostAddresses> addresses,
+            ManagerReach.Probe probe,
+            AddressGuard guard) {
         this.nodeId = nodeId;
         this.membership = membership;
         this.addresses = addresses;
         this.probe = probe;
+        this.guard = guard;
     }
 
     static CloneCheck of(Host host, Membership membership, TlsContexts tls) {
@@ -33,7 +40,12 @@ final class CloneCheck {
                 tls.identity().nodeId(),
                 membership,
                 () -> Memberships.addresses(host),
-                address -> new ManagerProbe(tls).identify(address, Optional.empty()));
+                address -> new ManagerProbe(tls).identify(address, Optional.empty()),
+                AddressGuard.of(host.options().dataDir, membership));
+    }
+
+    AddressGuard guard() {
+        return guard;
     }
 
     boolean addressMissing() {
@@ -50,18 +62,25 @@ final class CloneCheck {
 
     /** Says that this host is a clone, and what to do; empty if that is not known. Does not block. */
     String finding() {
-        return finding;
+        return guard.original().isEmpty()
+                ? finding
+                : advice(", whose MAC address is " + guard.original(), "give it its own IP address, ")
+                        + ". To replace the original instead, switch that off and restart musterd here";
     }
 
-    /** The same after looking for the original, which answers only if it is a manager. */
+    private String advice(String detail, String step) {
+        return "this host is a clone of node " + nodeId + " at " + Memberships.advertisedHost(membership) + detail
+                + ". To make it a new node, run 'muster swarm leave --force' here, " + step
+                + "remove its copies of the volumes, and join again. That does not affect the original";
+    }
+
+    /** The same after looking for the original, which a host without the address finds only if it is a manager. */
     String search() {
         // Again afterwards: a VPN may have come up, and this host may have answered itself.
-        if (finding.isEmpty() && addressMissing() && originalAnswers() && addressMissing()) {
-            finding = "this host is a clone of node " + nodeId + " at " + Memberships.advertisedHost(membership)
-                    + ". To make it a new node, run 'muster swarm leave --force' here, remove its copies of the volumes, and join again."
-                    + " That does not affect the original";
+        if (!guard.isClone() && finding.isEmpty() && addressMissing() && originalAnswers() && addressMissing()) {
+            finding = advice("", "");
         }
-        return finding;
+        return finding();
     }
 
     private boolean originalAnswers() {

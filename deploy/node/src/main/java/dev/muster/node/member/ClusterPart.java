@@ -253,6 +253,7 @@ public final class ClusterPart implements AutoCloseable {
         }
         member = null;
         host.worker().leave();
+        AddressGuard.forget(host.options().dataDir);
         files.delete();
         LocalManager.erase(host);
         LocalManager.eraseImages(host);

@@ -1,6 +1,7 @@
 package dev.muster.node.member;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.AddressConflict;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Peer;
@@ -24,6 +25,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -35,6 +38,9 @@ public final class Member implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Member.class.getName());
     private static final Duration RENEWAL = Duration.ofSeconds(20);
 
+    /** Each probe is three broadcasts, which every host on the link receives. */
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
+
     private final Host host;
     private final TlsContexts tls;
     private final LocalManager manager;
@@ -44,6 +50,9 @@ public final class Member implements AutoCloseable {
     private final RoleSwitcher role;
     private final AddressAnnouncer announcer;
     private final CountDownLatch session = new CountDownLatch(1);
+    private final ScheduledExecutorService probes = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("address-probes").factory());
+    private volatile Optional<AddressConflict> conflict = Optional.empty();
     private volatile String refusal = "";
 
     Member(
@@ -82,16 +91,45 @@ public final class Member implements AutoCloseable {
         renewer.start(this::renewed);
         role.start();
         announcer.start();
+        connect();
+        var _ = probes.scheduleWithFixedDelay(this::probeAddress, 0, PROBE_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** The original reports a clone with its address. The clone stops acting as the node. */
+    private void probeAddress() {
+        var other = clone.guard().probe();
+        if (clone.guard().original().isEmpty()) {
+            conflict = other.map(mac -> AddressConflict.newBuilder()
+                    .setAddress(Memberships.advertisedHost(membership()))
+                    .setMac(mac)
+                    .build());
+            return;
+        }
+        LOG.log(System.Logger.Level.WARNING, "{0}", clone.finding());
+        host.worker().disconnect();
+        // A silenced connection only ends the tasks.
+        connect();
+        role.close();
+        manager.close();
+        probes.shutdown();
+    }
+
+    private void connect() {
         host.worker()
                 .connect(
                         new ManagerLinks(tls, host.loops()),
-                        new AgentConfig(contacts.ownFirst(), membership().dataPathAddress(), clone::addressMissing),
+                        new AgentConfig(
+                                contacts.ownFirst(),
+                                membership().dataPathAddress(),
+                                clone::addressMissing,
+                                clone.guard()::isClone,
+                                () -> conflict),
                         new Listener());
     }
 
     /** A renewal can change the node's role. */
     private NodeIdentity renew(Enrollment enrollment, TlsContexts current) {
-        if (isClone()) {
+        if (clone.guard().isClone() || isClone()) {
             throw new EnrollmentFailure(EnrollmentFailure.Reason.REFUSED, clone.finding());
         }
         return enrollment.renew(current, contacts.ownLast(), RENEWAL);
@@ -139,15 +177,15 @@ public final class Member implements AutoCloseable {
         return manager.keys();
     }
 
-    /** Why the managers reject this host; empty if they accept it or could not be reached. */
+    /** Why this host may not be its node; empty if the managers accept it or could not be reached. */
     public String refusal() {
-        return refusal;
+        return clone.guard().original().isEmpty() ? refusal : clone.finding();
     }
 
     /** Why this host does not have its role, or why its manager does not work; empty if there is no problem. */
     public String problem() {
         return Stream.of(
-                        refusal,
+                        refusal(),
                         role.problem(),
                         manager.failure(),
                         announcer.problem(),
@@ -196,6 +234,7 @@ public final class Member implements AutoCloseable {
     /** Ends the connection and the manager half; containers stay. */
     @Override
     public void close() {
+        probes.close();
         announcer.close();
         role.close();
         renewer.close();

@@ -128,6 +128,9 @@ public final class MemberFactory {
     Member force(Membership membership, NodeIdentity identity, Optional<ManagerKeys> keys, InitRequest request) {
         TlsContexts tls = tls(identity);
         LocalManager manager = manager(membership, tls);
+        if (manager.cloneCheck().guard().isClone()) {
+            throw new IllegalStateException(manager.cloneCheck().finding());
+        }
         manager.force(keys, self(membership, identity), request.getSpec());
         files.memberships().store(membership);
         return begin(membership, tls, manager);

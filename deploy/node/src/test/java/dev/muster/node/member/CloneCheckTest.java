@@ -4,16 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.node.host.HostAddresses;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CloneCheckTest {
     private static final String OWN = "10.0.0.1:2377";
 
     private String address = "10.0.0.9";
     private boolean originalRuns;
+    private List<String> answering = List.of();
+    private String mac = "aa";
+    private int probes;
+
+    @TempDir
+    Path dataDir;
 
     private CloneCheck check(String... managers) {
         return new CloneCheck(
@@ -25,7 +36,70 @@ class CloneCheckTest {
                         throw new IOException("refused");
                     }
                     return "node1";
-                });
+                },
+                new AddressGuard(
+                        dataDir,
+                        () -> Optional.of(new AddressGuard.Link(mac, () -> {
+                            probes++;
+                            return new TreeSet<>(answering);
+                        }))));
+    }
+
+    /** A start on a host that has the node's address. */
+    private CloneCheck boot(String own, String... others) {
+        address = "10.0.0.1";
+        mac = own;
+        answering = List.of(others);
+        probes = 0;
+        return check(OWN, "10.0.0.2:2377");
+    }
+
+    @Test
+    void theOriginalStartsWithoutAProbeAndReportsItsClone() {
+        for (int start = 0; start < 2; start++) {
+            var check = boot("aa", "bb");
+            assertThat(check.managerObstacle()).isEmpty();
+            assertThat(probes).isZero();
+            assertThat(check.guard().probe()).contains("bb");
+            assertThat(check.finding()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCloneWithTheAddressWaitsForARestartWithoutItsOriginal() {
+        assertThat(boot("aa").guard().probe()).isEmpty();
+        var check = boot("bb", "aa");
+        assertThat(check.managerObstacle()).contains("at 10.0.0.1, whose MAC address is aa", "own IP address");
+        answering = List.of();
+        check.accepted();
+        assertThat(check.guard().probe()).isEmpty();
+        assertThat(check.managerObstacle()).contains("is a clone");
+
+        assertThat(boot("bb").managerObstacle()).isEmpty();
+        assertThat(boot("bb").managerObstacle()).isEmpty();
+        assertThat(probes).isZero();
+    }
+
+    @Test
+    void aCloneThatStartedFirstYieldsOnlyToItsOriginal() {
+        assertThat(boot("aa").guard().probe()).isEmpty();
+        assertThat(boot("bb").managerObstacle()).isEmpty();
+        var check = boot("cc");
+        assertThat(check.managerObstacle()).isEmpty();
+        answering = List.of("dd");
+        assertThat(check.guard().probe()).contains("dd");
+        assertThat(check.finding()).isEmpty();
+
+        answering = List.of("aa");
+        assertThat(check.guard().probe()).contains("aa");
+        assertThat(check.finding()).contains("is a clone");
+        assertThat(boot("cc", "aa").managerObstacle()).contains("is a clone");
+    }
+
+    @Test
+    void aCheckThatFailsDoesNotKeepAManagerFromStarting() throws IOException {
+        Files.createDirectory(dataDir.resolve("mac-addresses"));
+        assertThat(boot("bb", "aa").managerObstacle()).isEmpty();
     }
 
     @Test
