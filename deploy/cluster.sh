@@ -20,6 +20,7 @@
 #   cluster.sh poweroff I      power off the whole host: daemon, containerd, shims, containers, link
 #   cluster.sh disk I TYPE [SIZE]   give host I a disk for its volumes: ext4, xfs or btrfs; poweroff loses unsynced writes
 #   cluster.sh clone I J       power off host J, and start it with a copy of the data directory of host I, without its disk
+#   cluster.sh clone I J same-address   also give it the IP address of host I, until its next poweroff
 #   cluster.sh pause I         freeze the whole host, and block its link   (resume I undoes that)
 #   cluster.sh partition I [J...]   cut host I from hosts J (or 'outside'); without J from every other node
 #   cluster.sh mute I [J...]   the same in one direction: nothing from host I reaches hosts J
@@ -102,6 +103,7 @@ all_nodes() {
     [ "$failed" -eq 0 ] || exit 1
 }
 
+# power_on I [J]: with the IP address of host J.
 power_on() {
     if host_is_up "node-$1"; then return; fi
     # A machine that boots has no cgroups from before.
@@ -110,7 +112,7 @@ power_on() {
     mkdir -p "$dir/node-$1"
     host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
     disk_boot "$1"
-    underlay_plug "$1"
+    underlay_plug "$@"
     if [ -n "$vpn" ]; then vpn_up "$1"; fi
     if [ -n "$empty" ]; then systemd_await "$1"; fi
     if [ -n "$docker" ]; then dockerd_spawn "$1"; fi
@@ -248,6 +250,7 @@ clone() {
     mkdir "$dir/node-$2"
     # 24: a file has vanished meanwhile.
     rsync -aHX --no-specials --exclude /log "$dir/node-$1/" "$dir/node-$2" || [ $? -eq 24 ]
+    if [ "${3:-}" = same-address ]; then power_on "$2" "$1"; fi
     start "$2"
 }
 

@@ -77,7 +77,8 @@ table bridge cluster {
 EOF
 }
 
-# underlay_plug I: gives node I its eth0. The hardware address stays the same over reboots, as a network card's does.
+# underlay_plug I [J]: gives node I its eth0, with the IP address of node J.
+# The hardware address stays the same over reboots, as a network card's does.
 underlay_plug() {
     local port=p-node-$1 name=node-$1 pid
     if is_behind_nat "$1"; then name=nat; fi
@@ -87,7 +88,7 @@ underlay_plug() {
 link add $port type veth peer name eth0 address $(printf '02:4d:55:00:%02x:%02x' "${net##*.}" "$1") netns $pid
 link set $port master br0 up
 EOF
-    configure_eth0 "$name" "$(lan_address "$1")" "$net.1"
+    configure_eth0 "$name" "$(lan_address "${2:-$1}")" "$net.1"
     if is_behind_nat "$1"; then nat_plug "$1"; fi
 }
 

@@ -216,8 +216,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** A command of {@code cluster.sh} with more arguments, such as {@code disk} or {@code partition}. */
-    public void host(String verb, int host, String argument) {
-        script(COMMAND, verb, "" + host, argument).ok();
+    public void host(String verb, int host, String... arguments) {
+        var all = Stream.concat(Stream.of("" + host), Stream.of(arguments));
+        script(COMMAND, verb, all.toArray(String[]::new)).ok();
     }
 
     /** Starts the hosts that are off, but not their daemons. */
