@@ -139,7 +139,7 @@ class StorageIT {
         cluster.heal();
         cluster.type(3, "muster swarm join --advertise-addr " + cluster.address(3) + " " + join)
                 .ok();
-        awaitAdvice("use the same data on the new node node-3: muster volume adopt shop_");
+        awaitAdvice("use the same data on the new node node-3, unless that is only a clone: muster volume adopt shop_");
 
         shop.type("muster volume forget shop_db").ok();
 

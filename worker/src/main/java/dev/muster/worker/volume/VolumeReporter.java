@@ -121,7 +121,8 @@ public final class VolumeReporter {
                 report.addAllDeleted(tombstones.values())
                         .getStatusBuilder()
                         .setCut(found.size() > limit)
-                        .setReadOnly(sample.filter(VolumeInventory::isReadOnly).isPresent());
+                        .setReadOnly(sample.map(VolumeInventory::isReadOnly)
+                                .orElseGet(() -> Files.isDirectory(root) && !Files.isWritable(root)));
                 report.setWhole(!status.equals(Optional.of(report.getStatus())));
                 addChanges(found, report);
             } catch (IOException e) {

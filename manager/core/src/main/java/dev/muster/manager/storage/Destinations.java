@@ -4,10 +4,10 @@ import dev.muster.api.DataCheck;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -111,7 +111,7 @@ public final class Destinations {
             return Optional.of(host + " cannot write to its volumes");
         }
         // A node that has a copy of them has its disk.
-        if (!arriving.stream().allMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
+        if (!forCopies && !arriving.stream().allMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
             var missing = VolumeRecords.missingOn(state, node.getId());
             if (missing.isPresent()) {
                 return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");
@@ -141,11 +141,7 @@ public final class Destinations {
         }
         return state.nodesWithVolume(name).contains(nodeId)
                 && !LegacyVolumes.mayListOldCopy(state, name, nodeId)
-                && state.operations().values().stream()
-                        .noneMatch(one -> one.getType() == StorageOperation.Type.RETIRE
-                                && !one.getRetire().getStandby()
-                                && one.getTo().equals(nodeId)
-                                && StorageOperations.names(one).contains(name));
+                && !CopyList.isRetiring(state, name, nodeId);
     }
 
     /** Tries the group's tasks on the node, after those of earlier choices. */

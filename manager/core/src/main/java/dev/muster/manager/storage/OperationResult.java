@@ -21,7 +21,6 @@ import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
-import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
@@ -176,14 +175,12 @@ record OperationResult(
                 && operation.getReport().containsVersions(volume.getName())) {
             volume.setVersion(version(volume));
         }
-        if (operation.getType() == StorageOperation.Type.RESTORE) {
+        if (operation.getType() == StorageOperation.Type.MOVE
+                || before.getDivergence().getGeneration() != order.getSettles()) {
+            DivergedCopies.carryOver(before, volume);
+        } else if (operation.getType() == StorageOperation.Type.RESTORE) {
             // The record may not list the backup, nor the earlier ones.
             volume.clearSkipped().clearDivergence();
-        } else if (operation.getType() == StorageOperation.Type.MOVE) {
-            volume.clearSkipped().addAllSkipped(before.getSkippedList());
-            if (before.hasDivergence()) {
-                volume.setDivergence(before.getDivergence());
-            }
         }
         if (DataGenerations.isFromLaterState(before, before.getVersion())) {
             DataGenerations.confirm(volume, before.getVersion());
@@ -196,7 +193,7 @@ record OperationResult(
         StorageOperations.names(operation).stream()
                 .flatMap(name -> VolumeGroup.of(state, uses, name, operation.getFrom()).names().stream())
                 .flatMap(name -> VolumeRecords.on(state, name, operation.getFrom()).stream())
-                .filter(volume -> volume.getImplicit() && VolumeState.of(state, volume) instanceof VolumeState.Lost)
+                .filter(volume -> CopyList.isGivenUp(state, volume))
                 .forEach(changes::delete);
     }
 

@@ -111,10 +111,12 @@ public final class VolumePolicies {
     }
 
     /** The same from {@link #bySource}, which takes longer and is the same for all slots. */
-    public static Map<String, VolumePolicy> of(ServiceRevision revision, long slot, Map<String, VolumePolicy> bySource) {
+    public static Map<String, VolumePolicy> of(
+            ServiceRevision revision, long slot, Map<String, VolumePolicy> bySource) {
         var policies = new TreeMap<String, VolumePolicy>();
         bySource.forEach((source, policy) -> HomeVolumes.name(revision, source, slot)
-                .ifPresent(name -> policies.putIfAbsent(name, policy.toBuilder().setSlot(slot).build())));
+                .ifPresent(name -> policies.putIfAbsent(
+                        name, policy.toBuilder().setSlot(slot).build())));
         return policies;
     }
 
@@ -125,7 +127,9 @@ public final class VolumePolicies {
         for (var own : mounts) {
             var mount = withInherited(mounts, own);
             if (isLabelled(mount) && problem(mount).isEmpty()) {
-                policies.putIfAbsent(mount.getSource(), read(mount).setServiceId(revision.getServiceId()).build());
+                policies.putIfAbsent(
+                        mount.getSource(),
+                        read(mount).setServiceId(revision.getServiceId()).build());
             }
         }
         return policies;

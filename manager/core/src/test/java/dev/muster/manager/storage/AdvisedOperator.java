@@ -25,7 +25,7 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
 
     private static final Pattern WAY = Pattern.compile(
             "(?i)\\b(?<repair>start|mount|repair) (?:[a-z ]*disk[a-z ]* )?(?<host>(?:node|host)\\d+)"
-                    + "|(?<condition>if (?:the (?:host|disk) is lost|its disk has moved).*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
+                    + "|(?<condition>(?:if the (?:host|disk) is lost|unless that is only a clone).*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
                     + "(?<force> --force)?(?: --at (?<at>\\S+))? (?<name>[\\w@]+)(?:(?:['`]? on)? (?<node>(?:node|host)\\d+))?");
 
     private static final Pattern IN_THE_WAY =

@@ -71,7 +71,7 @@ class RestoredManagersTest extends DiskScenario {
                 .setName(VOLUME)
                 .setNode(home.node)
                 .build());
-        assertThat(adoption.getWarnings(0)).endsWith("They may be deleted after a day");
+        assertThat(adoption.getWarnings(0)).endsWith("They are no longer protected");
         pass(40);
         assertThat(standby()).isSameAs(standby);
         assertThat(standby.disk.copies.values()).containsAll(newer.values());
@@ -120,6 +120,26 @@ class RestoredManagersTest extends DiskScenario {
 
         assertThat(standby.disk.copies).isEqualTo(newer);
         assertThat(advice().cause()).startsWith("lacks writes that " + standby.node + " has");
+    }
+
+    @Test
+    void theRepairOfAnotherFaultDoesNotDecideAboutADivergedBackup() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        backUp();
+        faults.oldDisk(home);
+        faults.oldDisk(standby());
+        faults.restoreManagers(() -> {});
+        backUp();
+        var divergence = disks.record().getDivergence();
+        assertThat(divergence.hasBackupAt()).isTrue();
+        pass(30);
+
+        home.disconnect();
+        disks.hosts.remove(home);
+        assertRunsAfterAdvice(1);
+
+        assertThat(disks.record().getDivergence()).isEqualTo(divergence);
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All the data of a simulation, and the rules that must hold for it. Data is the set of the numbered writes that it has. */
@@ -152,8 +153,25 @@ final class SimulatedDisks {
 
     /** The first advice may lose nothing of which there is a copy, whatever it announces. */
     void advised(StorageResponse response) {
-        advised = known(true, (place, copy) -> place.equals(Place.of(VOLUME)) || isRecorded(place, copy));
+        // An outdated volume on which a task has run has writes of its own, so no advice keeps all.
+        copy(record().getHome(), Place.of(VOLUME))
+                .filter(home -> DataCheck.of(record().getVersion(), home.version()) == DataCheck.OLDER)
+                .ifPresent(home -> promised(VOLUME)
+                        .andNot(without(
+                                home.writes(), existing(_ -> true, _ -> true, (_, copy) -> !copy.equals(home)))));
+        advised = known(
+                true,
+                (place, copy) -> (place.equals(Place.of(VOLUME)) && isComparable(copy)) || isRecorded(place, copy));
         announce(response, advised);
+    }
+
+    /** Two clones may differ at the same generation. */
+    private boolean isComparable(Copy volume) {
+        return hosts.stream()
+                        .flatMap(host -> Stream.ofNullable(host.disk.copies.get(Place.of(VOLUME))))
+                        .filter(other -> other.version().equals(volume.version()))
+                        .count()
+                < 2;
     }
 
     /** What the listed backups and a usable standby copy have. */
@@ -179,6 +197,10 @@ final class SimulatedDisks {
 
     void managersRestored() {
         restored = cluster.state();
+        // They cannot know what was given up, or was reported as diverged.
+        var all = new BitSet();
+        all.set(0, writes.size());
+        revived.or(without(all, promised(VOLUME)));
         advised = new BitSet();
         unlisted.addAll(backups.keySet());
         hosts.forEach(host -> host.heard = false);
@@ -266,6 +288,9 @@ final class SimulatedDisks {
                         .copies
                         .values());
             }
+            if (host.unmounted != null) {
+                host.unmounted.copies.values().forEach(this::revived);
+            }
             var tasks = state.tasksByNode(host.node).values().stream()
                     .filter(task -> TaskStates.reached(task, TaskState.TASK_STARTING) && !TaskStates.ended(task))
                     .toList();
@@ -350,9 +375,13 @@ final class SimulatedDisks {
             var home = copy(record().getHome(), Place.of(VOLUME))
                     .filter(copy -> DataCheck.of(record().getVersion(), copy.version()) == DataCheck.OK);
             copy(operation.getTo(), Place.standby(VOLUME, order.getDirectory()))
-                    .filter(copy -> copy.generation() == order.getGeneration())
+                    .filter(copy -> copy.generation() == order.getGeneration()
+                            && copy.id().equals(home.orElse(copy).id()))
                     .ifPresent(copy -> requireNone(
-                            without(copy.writes(), home.orElse(copy).writes()), "only a deleted standby copy has"));
+                            without(
+                                    without(copy.writes(), revived),
+                                    home.orElse(copy).writes()),
+                            "only a deleted standby copy has"));
         }
         if (operation.getStep() == StorageOperation.Step.STOPPING) {
             VolumeRecords.users(state, List.of(VOLUME), operation.getFrom()).stream()

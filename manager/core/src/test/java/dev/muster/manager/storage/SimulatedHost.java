@@ -36,7 +36,7 @@ final class SimulatedHost {
     /** The ids of the tasks whose containers run. They continue while only the daemon is away. */
     final Set<String> containers = new HashSet<>();
 
-    /** The volumes that tasks have used since the boot. */
+    /** The volumes that tasks or works have used since the boot. */
     final Set<String> used = new HashSet<>();
 
     /** By the id of the work. */
@@ -145,6 +145,7 @@ final class SimulatedHost {
                         .run()
                         .ifPresent(result -> results.put(work.getId(), result));
             }
+            work.getVolumesList().forEach(volume -> used.add(volume.getName()));
             var result = results.get(work.getId());
             if (result != null && !isLate() && random.nextInt(4) > 0) {
                 report();
@@ -161,19 +162,17 @@ final class SimulatedHost {
         }
         var status = VolumeListStatus.newBuilder()
                 .setCut(cut)
-                .setReadOnly(disk.readOnly && !disk.copies.isEmpty())
+                .setReadOnly(disk.readOnly)
                 .build();
         var report = VolumeReport.newBuilder()
                 .setStatus(status)
                 .setWhole(!status.equals(sentStatus))
                 .addAllDeleted(disk.tombstones);
         var names = new TreeSet<>(sent.keySet());
+        names.addAll(used);
         disk.tombstones.forEach(tombstone -> names.add(tombstone.getName()));
         disk.copies.forEach((place, copy) -> {
-            if (!cut
-                    || used.contains(place.volume())
-                    || copy.generation() > 0
-                    || !place.directory().isEmpty()) {
+            if (!cut || copy.generation() > 0 || !place.directory().isEmpty()) {
                 names.add(place.volume());
             }
         });

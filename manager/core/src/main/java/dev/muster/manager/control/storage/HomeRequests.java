@@ -14,6 +14,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DeletedVolumes;
+import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.SlotVolumes;
@@ -143,14 +144,17 @@ record HomeRequests(NewOperations begun) {
             begun.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
                     + ", and loses what that lacks" + keptCopies(volume));
         }
-        if (!volume.getDivergence().getNodeId().equals(nodeId)) {
+        boolean chosen = volume.getDivergence().getNodeId().equals(nodeId);
+        boolean staysOpen = volume.hasDivergence() && !chosen && begun.isUnusable(volume) && isSameData(volume, nodeId);
+        if (!chosen && !staysOpen) {
             begun.warnOfDivergence(volume);
         }
         if (VolumeRecords.hasHome(volume) && !volume.getHome().equals(nodeId)) {
             begun.response.addWarnings("volume " + volume.getName() + " now has its home on "
                     + (host.equals(volume.getHomeName()) ? "the new node " : "") + host);
         }
-        return VolumeRecords.homed(state, next, nodeId, begun.changes.at()).build();
+        VolumeRecords.homed(state, next, nodeId, begun.changes.at());
+        return (staysOpen ? DivergedCopies.carryOver(volume, next) : next).build();
     }
 
     private String keptCopies(Volume volume) {

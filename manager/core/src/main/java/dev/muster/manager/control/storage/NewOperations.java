@@ -142,11 +142,28 @@ final class NewOperations {
                 .forEach(response::addWarnings);
     }
 
+    /**
+     * A replacement of working data decides about a diverged copy. The repair of a home that has failed does not.
+     *
+     * @param chosen whether the operation brings back that copy
+     */
+    void settleDivergence(StorageOperation.Builder operation, Volume volume, boolean chosen) {
+        if (operation.getHomeLost() && !chosen) {
+            return;
+        }
+        operation.getVolumesBuilderList().stream()
+                .filter(order -> order.getId().equals(volume.getId()))
+                .forEach(order -> order.setSettles(volume.getDivergence().getGeneration()));
+        if (!chosen) {
+            warnOfDivergence(volume);
+        }
+    }
+
     /** For a choice of other data than the diverged copy, if there is one. */
     void warnOfDivergence(Volume volume) {
         if (volume.hasDivergence()) {
             response.addWarnings("volume " + volume.getName() + " goes on without the writes that only "
-                    + DivergedCopies.text(state, volume) + " has. They may be deleted after a day");
+                    + DivergedCopies.text(state, volume) + " has. They are no longer protected");
         }
     }
 

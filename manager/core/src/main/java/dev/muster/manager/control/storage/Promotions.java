@@ -14,6 +14,7 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.VolumeGroup;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The requests that put a standby copy or an old copy in a volume's place. One thread. */
 record Promotions(NewOperations begun) {
@@ -28,14 +29,15 @@ record Promotions(NewOperations begun) {
             throw refusal(volume, withoutCopy(request, volume, homeWorks));
         }
         var group = begun.finder.group(volume);
-        var copies = group.records(state).stream()
+        var copies = Stream.concat(group.records(state).stream(), Stream.of(volume))
+                .distinct()
                 .filter(other ->
                         other.getHome().equals(volume.getHome()) && begun.isUnusable(other) == begun.isUnusable(volume))
                 .map(other -> chosen(request, other))
                 .filter(other -> other.standbyNode().equals(to))
                 // Another volume whose data may come back needs its own decision.
-                .filter(other ->
-                        request.getForce() || other.volume().getId().equals(volume.getId()) || !mayHaveNewer(other))
+                .filter(other -> other.volume().getId().equals(volume.getId())
+                        || (!other.isBetterElsewhere() && (request.getForce() || !mayHaveNewer(other))))
                 .toList();
         if (!request.getForce()) {
             copies.forEach(copy -> requireNewest(request, copy, group));
@@ -116,11 +118,10 @@ record Promotions(NewOperations begun) {
         for (int i = 0; i < chosen.size(); i++) {
             operation.getVolumesBuilder(i).setAside(chosen.get(i).getAside());
         }
-        begun.begin(operation, volumes);
         copies.forEach(copy -> new Replacement(begun).warnOfLoss(copy.volume(), copy.standbyText()));
-        volumes.stream()
-                .filter(volume -> !volume.getDivergence().getNodeId().equals(to))
-                .forEach(begun::warnOfDivergence);
+        volumes.forEach(volume -> begun.settleDivergence(
+                operation, volume, volume.getDivergence().getNodeId().equals(to)));
+        begun.begin(operation, volumes);
         begun.warnOfGaps(group, volumes);
     }
 }

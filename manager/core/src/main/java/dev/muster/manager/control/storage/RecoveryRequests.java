@@ -156,6 +156,7 @@ record RecoveryRequests(NewOperations begun) {
         var lost = group.records(begun.state).stream()
                 .filter(other -> other.getHome().equals(volume.getHome()))
                 .toList();
+        lost.forEach(other -> new Replacement(begun).requireNotRejoined(other, request.hasAt(), "--at"));
         var promoted = lost.stream().filter(other -> isPromoted(request, other)).toList();
         var restored = lost.stream()
                 .filter(other -> !promoted.contains(other) && hasBackups(other))
@@ -205,7 +206,7 @@ record RecoveryRequests(NewOperations begun) {
     }
 
     private void restore(RestoreVolumeRequest request, VolumeGroup group, List<Volume> volumes, String to) {
-        begun.begin(restoring(request, volumes, to), volumes);
+        var operation = restoring(request, volumes, to);
         for (var volume : volumes) {
             var newest = NewestCopy.toBringBack(begun.state, volume);
             var backup = backup(request, volume);
@@ -218,16 +219,19 @@ record RecoveryRequests(NewOperations begun) {
                                                 + (request.hasAt() ? "" : " or later"))
                                         .orElse("a backup"));
             }
-            if (backup.filter(one -> one.getAt().equals(volume.getDivergence().getBackupAt()))
-                    .isEmpty()) {
-                begun.warnOfDivergence(volume);
-            }
+            begun.settleDivergence(
+                    operation,
+                    volume,
+                    backup.filter(one ->
+                                    one.getAt().equals(volume.getDivergence().getBackupAt()))
+                            .isPresent());
             if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
                         + ", which is kept there for a day");
             }
             backup.map(VolumeBackup::getWarning).filter(text -> !text.isEmpty()).ifPresent(begun.response::addWarnings);
         }
+        begun.begin(operation, volumes);
         begun.warnOfGaps(group, volumes);
     }
 

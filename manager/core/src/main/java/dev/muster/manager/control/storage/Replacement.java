@@ -76,7 +76,7 @@ record Replacement(NewOperations begun) {
                 }
             } else if (other == null
                     ? begun.isLost(arriving) || !state.nodesWithVolume(name).contains(to)
-                    : other.getImplicit() && begun.isLost(other)) {
+                    : CopyList.isGivenUp(state, other)) {
                 begun.response.addWarnings(
                         "volume " + name + " is used by the same tasks and has no copy: it starts empty");
             }

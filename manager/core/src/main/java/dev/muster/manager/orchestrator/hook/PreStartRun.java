@@ -28,6 +28,7 @@ import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -38,6 +39,7 @@ import java.util.random.RandomGenerator;
 final class PreStartRun {
     static final String ORIGIN = "pre-start";
     private static final String ACTION = "PreStart";
+    private static final Set<Code> WAITS_FOR_DATA = Set.of(Code.WRONG_DATA, Code.VOLUME_ELSEWHERE, Code.VOLUME_HELD);
 
     /** How many failed steps keep their logs, whatever has run or was rolled back since. */
     private static final int MAX_FAILED = 5;
@@ -111,7 +113,7 @@ final class PreStartRun {
             stop(task, Explained.of(Code.ON_REQUEST, "the service was stopped"));
         } else if (started && !task.hasHookStartedAt()) {
             changes.update(task.toBuilder().setHookStartedAt(Timestamps.of(now)).build());
-        } else if (task.getStatus().getReason().getCode() != Code.WRONG_DATA) {
+        } else if (!WAITS_FOR_DATA.contains(task.getStatus().getReason().getCode())) {
             limit(task, started);
         }
     }
@@ -127,13 +129,7 @@ final class PreStartRun {
         var timeout = Hooks.timeout(
                 state.revision(task).getTask().getContainer().getHooks().getPreStart(task.getHookStep()));
         var limit = started || timeout.compareTo(Hooks.DEFAULT_TIMEOUT) > 0 ? timeout : Hooks.DEFAULT_TIMEOUT;
-        var deadline = Timestamps.instant(
-                        started
-                                ? task.getHookStartedAt()
-                                : TaskStates.reached(task, TaskState.TASK_READY)
-                                        ? task.getStatus().getAppliedAt()
-                                        : task.getMeta().getCreatedAt())
-                .plus(limit);
+        var deadline = (started ? Timestamps.instant(task.getHookStartedAt()) : waitsSince(task)).plus(limit);
         if (now.isBefore(deadline)) {
             wakeups = wakeups.orWakeAt(deadline);
             return;
@@ -145,6 +141,13 @@ final class PreStartRun {
                         Code.PRE_START_FAILED,
                         "it did not " + (started ? "finish" : "start") + " within " + DurationText.compact(limit)
                                 + (error.isEmpty() ? "" : ": " + error)));
+    }
+
+    /** The wait for its data does not count, which ends when it gets a node or is ready there. */
+    private static Instant waitsSince(Task task) {
+        return TaskStates.reached(task, TaskState.TASK_READY)
+                ? Timestamps.instant(task.getStatus().getAppliedAt())
+                : TaskTimes.entered(task, TaskState.TASK_ASSIGNED).orElse(TaskTimes.created(task));
     }
 
     private void stop(Task task, Explained reason) {

@@ -55,6 +55,28 @@ public final class CopyList {
                     copies.addAll(unrecorded(volume, found));
                 }
             }
+            if (copies.isEmpty() && volume.getBackupsCount() == 0) {
+                copies.addAll(withoutGeneration(state, volume));
+            }
+        }
+        return copies;
+    }
+
+    /** What earlier moves have left of a volume that had no copies. Nothing shows whether other copies are newer. */
+    private static List<StandbyCopy> withoutGeneration(ClusterState state, Volume volume) {
+        var copies = new ArrayList<StandbyCopy>();
+        for (var found : state.volumeIndex().reportedAs(volume.getName()).values()) {
+            new TreeMap<>(found.getAsideMap()).forEach((directory, version) -> {
+                var seconds = directory.split("-", 2)[0];
+                if (version.getId().equals(volume.getVersion().getId())
+                        && seconds.matches("\\d{1,11}")
+                        && state.node(found.getNodeId()).isPresent()) {
+                    copies.add(reported(found, version)
+                            .setAside(directory)
+                            .setAt(Timestamps.of(Instant.ofEpochSecond(Long.parseLong(seconds))))
+                            .build());
+                }
+            });
         }
         return copies;
     }
@@ -168,8 +190,27 @@ public final class CopyList {
                 .map(ReportedVolume::getNodeId);
     }
 
+    /** Whether the volume starts empty when its tasks go on elsewhere: its home is lost, and nothing else has it. */
+    public static boolean isGivenUp(ClusterState state, Volume volume) {
+        return volume.getImplicit()
+                && VolumeState.of(state, volume) instanceof VolumeState.Lost
+                && elsewhere(state, volume).isEmpty();
+    }
+
+    /** Whether the node is to set its volume aside, because that has another home now. */
+    public static boolean isRetiring(ClusterState state, String name, String nodeId) {
+        return state.operations().values().stream()
+                .anyMatch(one -> one.getType() == StorageOperation.Type.RETIRE
+                        && !one.getRetire().getStandby()
+                        && one.getTo().equals(nodeId)
+                        && StorageOperations.names(one).contains(name));
+    }
+
     /** Whether the node's volume is an outdated copy of data that a user has deleted: on a former home, or on a clone. */
     public static boolean isLeftOver(ClusterState state, String name, String nodeId) {
+        if (state.nodesWithVolume(name).contains(nodeId) && isRetiring(state, name, nodeId)) {
+            return true;
+        }
         var volume = state.volumes().get(name);
         var id = state.volumeIndex().reported(name, nodeId).getVersion().getId();
         return volume != null

@@ -61,13 +61,20 @@ public final class DivergedCopies {
         var listed = Stream.concat(
                 Stream.of(volume.getStandby().getVersion()),
                 volume.getBackupsList().stream().map(VolumeBackup::getVersion));
-        var known = LongStream.concat(DataGenerations.known(state, volume), listed.mapToLong(DataVersion::getGeneration))
+        var known = LongStream.concat(
+                        DataGenerations.known(state, volume), listed.mapToLong(DataVersion::getGeneration))
                 .toArray();
         for (var range : volume.getSkippedBuilderList()) {
             range.setAbove(LongStream.of(known)
                     .filter(generation -> generation < range.getBelow())
                     .reduce(range.getAbove(), Math::max));
         }
+    }
+
+    /** For a change of the home that is no choice between the two sides. */
+    public static Volume.Builder carryOver(Volume before, Volume.Builder volume) {
+        volume.clearSkipped().addAllSkipped(before.getSkippedList());
+        return before.hasDivergence() ? volume.setDivergence(before.getDivergence()) : volume;
     }
 
     /** For data that the record has not known so far. Nobody has been told of its copies. */

@@ -146,6 +146,13 @@ public record NewestCopy(
                 .toList();
     }
 
+    /** Whether another node has the volume itself, with data that is at least as new as the copies. */
+    public boolean isBetterElsewhere() {
+        return VolumeState.of(state, volume).isUnusable()
+                && (CopyList.elsewhere(state, volume).isPresent()
+                        || !withEarlierState().isEmpty());
+    }
+
     /** The id of the node that has {@link #standby}; empty if there is none. */
     public String standbyNode() {
         return standby.map(StandbyCopy::getNodeId).orElse("");

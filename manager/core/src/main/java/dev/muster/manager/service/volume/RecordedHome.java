@@ -97,8 +97,9 @@ public record RecordedHome(ClusterState state, List<Volume> records) {
 
     private boolean takesOthers(Volume volume) {
         return state.node(volume.getHome())
-                .filter(node -> NodeEligibility.takesTasks(node) && !node.getVolumeList().getReadOnly())
-                .isPresent()
+                        .filter(node -> NodeEligibility.takesTasks(node)
+                                && !node.getVolumeList().getReadOnly())
+                        .isPresent()
                 && VolumeRecords.missingOn(state, volume.getHome()).isEmpty();
     }
 }

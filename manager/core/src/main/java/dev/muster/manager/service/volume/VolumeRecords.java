@@ -58,7 +58,11 @@ public final class VolumeRecords {
     public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
         var id = volume.getVersion().getId();
         boolean sameData = volume.hasVersion()
-                && state.volumeIndex().reported(volume.getName(), nodeId).getVersion().getId().equals(id);
+                && state.volumeIndex()
+                        .reported(volume.getName(), nodeId)
+                        .getVersion()
+                        .getId()
+                        .equals(id);
         volume.setHome(nodeId)
                 .setHomeName(NodeName.of(state, nodeId))
                 .setHomedAt(Timestamps.of(now))

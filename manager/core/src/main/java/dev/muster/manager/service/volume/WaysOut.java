@@ -104,13 +104,19 @@ final class WaysOut {
                             + ", which no copy has, for example with a dump or `muster cp`");
         }
         if (elsewhere()) {
-            if (ways.getLast().nodeId().equals(volume.getHome())) {
+            if (ways.getLast().action() == Action.ADOPT
+                    && ways.getLast().nodeId().equals(volume.getHome())) {
                 return advice(cause);
             }
         } else {
             boolean newer = newest.isNewerThanHome();
             if (LegacyVolumes.isDowngraded(state, volume)) {
                 repair(volume.getHome(), "upgrade " + home + ", which then checks whether its disk is older too");
+            } else if (state.node(volume.getHome())
+                    .orElseThrow()
+                    .getVolumeList()
+                    .getReadOnly()) {
+                repair(volume.getHome(), "repair the disk of " + home + ", which is read-only");
             } else if (!newer) {
                 repair(
                         volume.getHome(),
@@ -203,13 +209,19 @@ final class WaysOut {
         var there = (host(id).equals(home) && !id.equals(volume.getHome()) ? "the new node " : "") + host(id);
         if (later.isPresent()) {
             adopt(id, "use the newer volume of that name on " + there);
-        } else if (!NodeEligibility.unreachable(state.node(volume.getHome()))) {
-            adopt(id, "use its newest data on " + there);
-        } else if (state.node(volume.getHome()).isEmpty()) {
-            adopt(id, "use the same data on " + there);
+            return true;
+        }
+        var found = VolumeState.of(state, volume);
+        var use = (found instanceof VolumeState.Lost ? "use the same data on " : "use its newest data on ") + there;
+        if (found.equals(new VolumeState.Lost(true))
+                || (found instanceof VolumeState.Wrong(var check, var _) && check == DataCheck.OLDER)) {
+            adopt(id, use);
         } else {
-            adopt(id, "if its disk has moved, use the same data on " + there);
-            repair(volume.getHome(), "if that is only a clone, start " + home + ", which may have later writes");
+            adopt(id, use + ", unless that is only a clone");
+            repair(
+                    volume.getHome(),
+                    "if it is, " + (found instanceof VolumeState.Lost ? "start " : "mount the right disk on ") + home
+                            + ", which may have later writes");
         }
         return true;
     }

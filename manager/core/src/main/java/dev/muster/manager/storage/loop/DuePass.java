@@ -263,7 +263,7 @@ final class DuePass {
     private boolean keepsCopies(Node node, VolumeGroup group, Destinations destinations) {
         return node.getStatus().getState() == NodeState.NODE_READY
                 ? destinations.obstacle(group, List.of(), node).isEmpty()
- && VolumeRecords.missingOn(state, node.getId()).isEmpty()
+                        && VolumeRecords.missingOn(state, node.getId()).isEmpty()
                 : Timestamps.instant(node.getStatus().getSince())
                         .plus(STANDBY_AWAITED)
                         .isAfter(now);

@@ -62,8 +62,7 @@ final class RecordPolicies {
                 .filter(service -> !service.getPendingDelete())
                 .flatMap(service -> state.revision(service.getId(), service.getRevision()).stream())
                 .flatMap(revision -> Stream.ofNullable(
-                        policies(revision, volume.getPolicy().getSlot())
-                                .get(volume.getName())))
+                        policies(revision, volume.getPolicy().getSlot()).get(volume.getName())))
                 .findFirst();
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The home of volumes is lost before it has reported ids, and its host joins again as a new node, with the data. */
 class RejoinedHostTest {
     private static final Map<String, String> COPIED = Map.of("muster.backup", "@yearly", "muster.standby", "10s");
-    private static final String ADVICE = "use the same data on the new node node1: muster volume adopt data ";
+    private static final String ADVICE = "use the same data on the new node node1";
 
     private final StorageCluster cluster = new StorageCluster(1);
     private String home = "";
