@@ -111,7 +111,9 @@ public final class Destinations {
             return Optional.of(host + " cannot write to its volumes");
         }
         // A node that has a copy of them has its disk.
-        if (!forCopies && !arriving.stream().allMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
+        if (!forCopies
+                && !arriving.stream()
+                        .allMatch(state.volumeIndex().reportedBy(node.getId()).keySet()::contains)) {
             var missing = VolumeRecords.missingOn(state, node.getId());
             if (missing.isPresent()) {
                 return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");

@@ -37,7 +37,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All the data of a simulation, and the rules that must hold for it. Data is the set of the numbered writes that it has. */
@@ -167,11 +166,8 @@ final class SimulatedDisks {
 
     /** Two clones may differ at the same generation. */
     private boolean isComparable(Copy volume) {
-        return hosts.stream()
-                        .flatMap(host -> Stream.ofNullable(host.disk.copies.get(Place.of(VOLUME))))
-                        .filter(other -> other.version().equals(volume.version()))
-                        .count()
-                < 2;
+        var versions = hosts.stream().map(host -> host.disk.look(VOLUME).getVersion());
+        return versions.filter(volume.version()::equals).count() < 2;
     }
 
     /** What the listed backups and a usable standby copy have. */
