@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param records of those volumes that only this task of its service uses
  */
 public record RecordedHome(ClusterState state, List<Volume> records) {
-    /** @param lastNode where the task's slot was last */
+    /** For a task whose slot was last on {@code lastNode}. */
     public static RecordedHome of(ClusterState state, Task task, List<String> names, String lastNode) {
         return new RecordedHome(
                 state,
