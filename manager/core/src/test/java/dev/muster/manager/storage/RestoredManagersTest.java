@@ -36,6 +36,21 @@ class RestoredManagersTest extends DiskScenario {
     }
 
     @Test
+    void aNewerCopyOfAVolumeThatWasMadeAnewIsNotPassedOver() {
+        var home = deploy(database("10s"));
+        faults.snapshot();
+        makeAnew(home);
+        home.snapshot = home.disk.snapshot();
+        pass(30);
+        faults.oldDisk(home);
+        faults.restoreManagers(() -> pass(1));
+
+        assertRunsAfterAdvice(1);
+
+        assertThat(advice().cause()).startsWith("lacks writes that");
+    }
+
+    @Test
     void restoredManagersDoNotUndoAMoveThatHasEndedSince() {
         var home = deploy(database("10s"));
         var target = disks.host(cluster.other(home.node, standby().node)).orElseThrow();

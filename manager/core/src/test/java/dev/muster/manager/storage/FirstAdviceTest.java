@@ -1,0 +1,154 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.storage.SimulatedDisks.LOGS;
+import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.Hooks;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.WorkVolume;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two faults meet, and the advice still leads to a database with its newest data. */
+class FirstAdviceTest extends DiskScenario {
+    private static ServiceSpec.Builder withoutCopies() {
+        return mounting(Specs.replicated("db", 1), VOLUME, Map.of());
+    }
+
+    private static PromoteVolumeRequest.Builder promotion() {
+        return PromoteVolumeRequest.newBuilder().setName(VOLUME);
+    }
+
+    private SimulatedHost moveTo(String node) {
+        cluster.move(VOLUME, node);
+        pass(60);
+        return disks.host(node).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCloneIsNotTakenForTheHomeThatIsAway(boolean onlyItsDisk) {
+        var home = deploy(withoutCopies());
+        var early = home.disk.snapshot();
+        pass(10);
+        if (onlyItsDisk) {
+            faults.toggleMount(home);
+        } else {
+            home.disconnect();
+        }
+        disks.host(cluster.other(home.node)).orElseThrow().boot(early);
+
+        assertThat(advice().ways().getFirst().text()).endsWith("unless that is only a clone");
+        assertRunsAfterAdvice(1);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home.node);
+    }
+
+    @Test
+    void volumesThatAreApartMeetOnTheDiskThatTakesWrites() {
+        var home = deploy(mounting(database("10s"), LOGS, Map.of("muster.backup", "@yearly")));
+        var standby = standby();
+        home.disconnect();
+        disks.announce(cluster.calls.promote(promotion().build()), new BitSet());
+        pass(30);
+
+        standby.disk.readOnly = true;
+        home.connect();
+        pass(10);
+
+        assertThat(cluster.task("db").getStatus().getErr()).endsWith("muster volume move shop_data " + home.node);
+    }
+
+    @Test
+    void anOutdatedDiskThatIsReadOnlyIsRepairedFirst() {
+        var home = deploy(withoutCopies());
+        faults.snapshot();
+        backUp();
+        faults.oldDisk(home);
+        home.disk.readOnly = true;
+        pass(5);
+
+        assertThat(advice().ways().getFirst().text()).isEqualTo("repair the disk of node1, which is read-only");
+        assertRunsAfterAdvice(2);
+    }
+
+    @Test
+    void whatAnEarlierMoveHasLeftIsBetterThanNothing() {
+        var first = deploy(withoutCopies());
+        var second = moveTo(cluster.other(first.node));
+        var third = moveTo(cluster.other(first.node, second.node));
+
+        second.boot(new SimulatedDisk());
+        third.boot(new SimulatedDisk());
+        pass(5);
+
+        assertThat(advice().ways())
+                .filteredOn(way -> way.action() == VolumeAdvice.Action.FORCE_PROMOTE)
+                .map(VolumeAdvice.Way::nodeId)
+                .containsExactly(first.node);
+    }
+
+    @Test
+    void anOldCopyOfWhichRestoredManagersKnowNothingCanBePromoted() {
+        var first = deploy(withoutCopies());
+        faults.snapshot();
+        var second = moveTo(cluster.other(first.node));
+        second.boot(new SimulatedDisk());
+        faults.restoreManagers(() -> {});
+
+        assertRunsAfterAdvice(1);
+        assertThat(first.disk.copies.get(Place.of(VOLUME)).writes().get(0)).isTrue();
+    }
+
+    @Test
+    void aPromotionLeavesOutTheVolumeThatAnotherNodeHasWhole() {
+        var standbys = Map.of("muster.standby", "10s");
+        var home = deploy(mounting(database("10s"), LOGS, standbys));
+        var other = disks.host(cluster.other(home.node, standby().node)).orElseThrow();
+        home.disconnect();
+        other.disk.copies.put(Place.of(LOGS), home.disk.copies.get(Place.of(LOGS)));
+        other.report();
+
+        var response = cluster.calls.promote(promotion().build());
+
+        assertThat(response.getOperations(0).getVolumesList())
+                .map(WorkVolume::getName)
+                .containsExactly(VOLUME);
+    }
+
+    @Test
+    void aPreStartStepWaitsForAHomeThatIsDownAsLongAsItTakes() {
+        simulation
+                .agents()
+                .image("migrate", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        var home = deploy(withoutCopies());
+        removeService();
+        home.disconnect();
+        var spec = withoutCopies();
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage("migrate")
+                .addCommand("check");
+        simulation.create(spec);
+        simulation.run(Hooks.DEFAULT_TIMEOUT.multipliedBy(2));
+
+        home.connect();
+        pass(30);
+
+        assertThat(simulation.tasks("db")).anyMatch(task -> TaskStates.runs(task) && !Hooks.isPreStart(task));
+    }
+}
