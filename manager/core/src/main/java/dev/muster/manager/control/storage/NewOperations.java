@@ -21,6 +21,7 @@ import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -143,19 +144,22 @@ final class NewOperations {
     }
 
     /**
-     * A replacement of working data decides about a diverged copy. The repair of a home that has failed does not.
+     * Begins a restore or a promotion. A replacement of working data decides about a diverged copy. The repair of a home that
+     * has failed does not.
      *
-     * @param chosen whether the operation brings back that copy
+     * @param chosen whether the operation brings back that copy of a volume
      */
-    void settleDivergence(StorageOperation.Builder operation, Volume volume, boolean chosen) {
-        if (operation.getHomeLost() && !chosen) {
-            return;
+    void beginReplacement(StorageOperation.Builder operation, List<Volume> volumes, Predicate<Volume> chosen) {
+        for (int i = 0; i < volumes.size(); i++) {
+            if (!operation.getHomeLost() || chosen.test(volumes.get(i))) {
+                operation
+                        .getVolumesBuilder(i)
+                        .setSettles(volumes.get(i).getDivergence().getGeneration());
+            }
         }
-        operation.getVolumesBuilderList().stream()
-                .filter(order -> order.getId().equals(volume.getId()))
-                .forEach(order -> order.setSettles(volume.getDivergence().getGeneration()));
-        if (!chosen) {
-            warnOfDivergence(volume);
+        begin(operation, volumes);
+        if (!operation.getHomeLost()) {
+            volumes.stream().filter(chosen.negate()).forEach(this::warnOfDivergence);
         }
     }
 

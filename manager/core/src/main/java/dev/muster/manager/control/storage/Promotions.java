@@ -118,10 +118,9 @@ record Promotions(NewOperations begun) {
         for (int i = 0; i < chosen.size(); i++) {
             operation.getVolumesBuilder(i).setAside(chosen.get(i).getAside());
         }
+        begun.beginReplacement(
+                operation, volumes, volume -> volume.getDivergence().getNodeId().equals(to));
         copies.forEach(copy -> new Replacement(begun).warnOfLoss(copy.volume(), copy.standbyText()));
-        volumes.forEach(volume -> begun.settleDivergence(
-                operation, volume, volume.getDivergence().getNodeId().equals(to)));
-        begun.begin(operation, volumes);
         begun.warnOfGaps(group, volumes);
     }
 }

@@ -206,7 +206,12 @@ record RecoveryRequests(NewOperations begun) {
     }
 
     private void restore(RestoreVolumeRequest request, VolumeGroup group, List<Volume> volumes, String to) {
-        var operation = restoring(request, volumes, to);
+        begun.beginReplacement(
+                restoring(request, volumes, to),
+                volumes,
+                volume -> backup(request, volume)
+                        .filter(one -> one.getAt().equals(volume.getDivergence().getBackupAt()))
+                        .isPresent());
         for (var volume : volumes) {
             var newest = NewestCopy.toBringBack(begun.state, volume);
             var backup = backup(request, volume);
@@ -219,29 +224,22 @@ record RecoveryRequests(NewOperations begun) {
                                                 + (request.hasAt() ? "" : " or later"))
                                         .orElse("a backup"));
             }
-            begun.settleDivergence(
-                    operation,
-                    volume,
-                    backup.filter(one ->
-                                    one.getAt().equals(volume.getDivergence().getBackupAt()))
-                            .isPresent());
             if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
                 begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
                         + ", which is kept there for a day");
             }
             backup.map(VolumeBackup::getWarning).filter(text -> !text.isEmpty()).ifPresent(begun.response::addWarnings);
         }
-        begun.begin(operation, volumes);
         begun.warnOfGaps(group, volumes);
     }
 
     /** The newest listed backup that the request allows. A time in whole seconds includes that second. */
     private static Optional<VolumeBackup> backup(RestoreVolumeRequest request, Volume volume) {
-        return (request.hasAt() ? volume.getBackupsList() : NewestCopy.backups(volume))
-                .reversed().stream()
-                        .filter(one -> !request.hasAt()
-                                || one.getAt().getSeconds() <= request.getAt().getSeconds())
-                        .findFirst();
+        var backups = request.hasAt() ? volume.getBackupsList() : NewestCopy.backups(volume);
+        return backups.reversed().stream()
+                .filter(one -> !request.hasAt()
+                        || one.getAt().getSeconds() <= request.getAt().getSeconds())
+                .findFirst();
     }
 
     private StorageOperation.Builder restoring(RestoreVolumeRequest request, List<Volume> volumes, String to) {

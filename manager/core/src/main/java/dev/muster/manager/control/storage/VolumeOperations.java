@@ -65,7 +65,7 @@ public final class VolumeOperations {
         var volumes = state.volumes().values().stream()
                 .filter(volume -> !volume.getImplicit()
                         || (uses.containsKey(volume.getName())
-                                && volume.getLeftBy().isEmpty()
+                                && volume.getOwnersCount() > 0
                                 && VolumeState.of(state, volume).isUnusable()))
                 .toList();
         var response = ListStorageResponse.newBuilder();

@@ -57,10 +57,10 @@ public final class StorageHealth {
 
     /** A home that is lost is the problem of its node, and of the services that wait. */
     static Optional<HealthProblem> data(ClusterState state, Volume volume) {
-        if (SlotVolumes.isLeftBehind(state, volume)) {
+        var found = VolumeState.of(state, volume);
+        if (SlotVolumes.isLeftBehind(state, volume) && (volume.getOwnersCount() == 0 || !found.isUnusable())) {
             return Optional.of(leftBehind(state, volume));
         }
-        var found = VolumeState.of(state, volume);
         if ((!found.isUnusable() && !volume.hasDivergence()) || found instanceof VolumeState.Lost) {
             return Optional.empty();
         }

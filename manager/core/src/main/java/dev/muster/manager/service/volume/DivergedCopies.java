@@ -79,9 +79,11 @@ public final class DivergedCopies {
 
     /** For data that the record has not known so far. Nobody has been told of its copies. */
     static void noticeAll(ClusterState state, Volume.Builder volume) {
-        DataGenerations.reports(state, volume).stream()
-                .filter(found -> !found.getNodeId().equals(volume.getHome()))
-                .forEach(found -> notice(state, volume, found));
+        if (volume.getSkippedCount() > 0) {
+            DataGenerations.reports(state, volume).stream()
+                    .filter(found -> !found.getNodeId().equals(volume.getHome()))
+                    .forEach(found -> notice(state, volume, found));
+        }
     }
 
     private static int[] positions(VolumeOrBuilder volume, boolean interrupted) {

@@ -45,6 +45,7 @@ public record NewestCopy(
 
     public static NewestCopy among(ClusterState state, Volume volume, Predicate<StandbyCopy> allowed) {
         boolean target = state.cluster().filter(Cluster::hasBackupTarget).isPresent();
+        var backups = target ? backups(volume) : List.<VolumeBackup>of();
         return new NewestCopy(
                 state,
                 volume,
@@ -52,10 +53,9 @@ public record NewestCopy(
                         .filter(allowed)
                         .max(Comparator.comparing((StandbyCopy copy) -> CopyList.isReachable(state, copy))
                                 .thenComparing(BY_AGE)),
-                (target ? backups(volume) : List.<VolumeBackup>of())
-                        .stream()
-                                .max((one, other) ->
-                                        compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
+                backups.stream()
+                        .max((one, other) ->
+                                compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
     }
 
     /** The listed backups without those of {@link #replacedIds}, oldest first. */
