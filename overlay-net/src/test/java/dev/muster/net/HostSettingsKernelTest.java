@@ -92,6 +92,20 @@ final class HostSettingsKernelTest {
     }
 
     @Test
+    void aHostThatHasJoinedAgainIsNotSilentForItsFormerNode() {
+        cluster.tables.node("former", "10.88.0.2").member("ingress", "former", "10.0.0.9/24");
+        cluster.web("a", "web1", 11);
+        cluster.web("b", "web2", 12);
+
+        var other = cluster.hosts.get("b");
+        Traffic.until("the host has answered many rounds", () -> Lab.icmpCount(other, "OutEchoReps") > 30);
+
+        cluster.overlays
+                .values()
+                .forEach(overlay -> assertThat(overlay.silentHosts()).isEmpty());
+    }
+
+    @Test
     void aHostThatStopsAnsweringPingsIsNotSilent() {
         cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);

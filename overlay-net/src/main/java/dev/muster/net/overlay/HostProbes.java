@@ -70,7 +70,8 @@ public final class HostProbes implements AutoCloseable {
                     next.put(InterfaceAddress.parse(peer.getAddress()).address(), peer.getUnderlayAddress());
                 }
             }
-            next.remove(ingress.nodeAddress().address());
+            var own = next.remove(ingress.nodeAddress().address());
+            next.values().removeIf(underlay -> underlay.equals(own));
         });
         boolean begins = targets.isEmpty() && !next.isEmpty();
         targets = next;
@@ -129,7 +130,7 @@ public final class HostProbes implements AutoCloseable {
                 unanswered.addAll(round.keySet());
                 unanswered.removeAll(answered);
                 answered.addAll(arpAnswers());
-                report(liveness.round(asked, answered).stream().map(round::get).collect(Collectors.toSet()));
+                report(hosts(round, liveness.round(asked, answered)));
                 while (targets.isEmpty() && silent.isEmpty() && !closed) {
                     LockSupport.park();
                 }
@@ -138,6 +139,19 @@ public final class HostProbes implements AutoCloseable {
             LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed: " + e.getMessage());
             report(Set.of());
         }
+    }
+
+    /** A host that has joined again also has the address of its former node, which never answers. */
+    private static Set<String> hosts(Map<Ipv4, String> targets, Set<Ipv4> silentAddresses) {
+        var hosts = silentAddresses.stream().map(targets::get).collect(Collectors.toCollection(HashSet::new));
+        if (!hosts.isEmpty()) {
+            targets.forEach((address, underlay) -> {
+                if (!silentAddresses.contains(address)) {
+                    hosts.remove(underlay);
+                }
+            });
+        }
+        return Set.copyOf(hosts);
     }
 
     private void report(Set<String> now) {
