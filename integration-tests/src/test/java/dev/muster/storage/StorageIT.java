@@ -192,11 +192,14 @@ class StorageIT {
         var promotion = shop.type("muster volume promote --force shop_db");
 
         promotion.ok();
-        var copiedAt = Instant.parse(promotion.err().replaceFirst("(?s).*?gets the old copy of (\\S+).*", "$1"));
         var kept = new HashMap<>(written);
-        kept.replaceAll((_, rows) -> rows.stream()
-                .filter(row -> Long.parseLong(row) < copiedAt.toEpochMilli())
-                .toList());
+        kept.replaceAll((database, rows) -> {
+            var copiedAt = Instant.parse(
+                    promotion.err().replaceFirst("(?s).*?shop_" + database + " gets the old copy of (\\S+).*", "$1"));
+            return rows.stream()
+                    .filter(row -> Long.parseLong(row) < copiedAt.toEpochMilli())
+                    .toList();
+        });
         assertThat(kept.values()).noneMatch(List::isEmpty);
         shop.requireWrites(2, kept);
         shop.forgetWrites();
