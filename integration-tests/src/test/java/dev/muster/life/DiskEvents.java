@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
     private static final Pattern STANDBY = Pattern.compile("node-(\\d), (?:(\\d+)|[Ll]ess than a) seconds? ago");
     private static final String COMMAND = ": muster volume ";
+    private static final String RIGHT_DISK = "If you still have it, mount the disk with its newest data";
 
     void homeHasOlderDisk() {
         int home = life.ledger.home();
@@ -36,7 +37,9 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
         }
         int starts = life.ledger.starts();
         reboot(home, life.disks::revert);
-        useCopy(adviceWhileStopped("has outdated data on node-" + home, starts).getFirst(), newer);
+        var advice = adviceWhileStopped("has outdated data on node-" + home, starts);
+        assertThat(advice.getFirst()).startsWith(RIGHT_DISK);
+        useCopy(advice.get(1), newer);
     }
 
     void homeHasNoDisk() {
@@ -90,7 +93,8 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
         reboot(home, life.disks::revert);
         reboot(standby, life.disks::revert);
         var advice = adviceWhileStopped("has outdated data on node-" + home, starts).stream()
-                .dropWhile(way -> way.startsWith("Mount or repair the disk of node-" + standby))
+                .dropWhile(way ->
+                        way.startsWith(RIGHT_DISK) || way.startsWith("Mount or repair the disk of node-" + standby))
                 .toList();
         useCopy(advice.getFirst(), newer);
     }

@@ -135,9 +135,16 @@ final class VolumeHomes {
                     true,
                     "missing volumes on 1 node",
                     "missing volumes on %d nodes",
-                    (_, _) -> "a disk that is mounted later would hide new data, so first follow: muster status"));
+                    (excluded, _) ->
+                            hiddenByDisk(state, excluded.iterator().next().node())));
         }
         return all;
+    }
+
+    private static String hiddenByDisk(ClusterState state, Node node) {
+        return "first resolve why volume "
+                + VolumeRecords.missingOn(state, node.getId()).orElseThrow() + " is missing on "
+                + FilterDetails.name(node) + ": a disk that is mounted later would hide new data";
     }
 
     private boolean hasLeftOver(String nodeId) {

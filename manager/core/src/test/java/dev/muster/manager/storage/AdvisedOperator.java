@@ -24,7 +24,7 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
     static final String WAY_OUT = "the advice leads to a running database";
 
     private static final Pattern WAY = Pattern.compile(
-            "(?i)\\b(?<repair>start|mount|repair) (?:[a-z ]*disk[a-z ]* )?(?<host>(?:node|host)\\d+)"
+            "(?i)\\b(?<repair>start|mount|repair) (?:[a-z ]*(?:disk|old node)[a-z ]* )?(?<host>(?:node|host)\\d+)"
                     + "|(?<condition>(?:if the (?:host|disk) is lost|unless that is only a clone).*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
                     + "(?<force> --force)?(?: --at (?<at>\\S+))? (?<name>[\\w@]+)(?:(?:['`]? on)? (?<node>(?:node|host)\\d+))?");
 

@@ -85,6 +85,24 @@ class FirstAdviceTest extends DiskScenario {
     }
 
     @Test
+    void theRightDiskIsBetterThanTheNewestCopy() {
+        var home = deploy(mounting(database("10s"), LOGS, Map.of()));
+        faults.snapshot();
+        pass(30);
+        var right = home.disk;
+        faults.oldDisk(home);
+        home.unmounted = right;
+
+        assertRunsAfterAdvice(1);
+
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home.node);
+        faults.oldDisk(home);
+        assertThat(cluster.calls.promote(promotion().build()).getWarningsList())
+                .contains(
+                        "volume shop_logs is on the same disk of node1 and has no newer copy, so it may be outdated too");
+    }
+
+    @Test
     void whatAnEarlierMoveHasLeftIsBetterThanNothing() {
         var first = deploy(withoutCopies());
         var second = moveTo(cluster.other(first.node));

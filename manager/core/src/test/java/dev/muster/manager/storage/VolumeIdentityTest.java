@@ -116,7 +116,8 @@ class VolumeIdentityTest {
         assertThat(problems())
                 .containsExactly(
                         "FAILING has outdated data on node1 (last copied at TIME)",
-                        "Use the standby copy of TIME on node2: muster volume promote shop_data",
+                        "If you still have it, mount the disk with its newest data on node1 to go on without loss.",
+                        "Otherwise use the standby copy of TIME on node2: muster volume promote shop_data",
                         "Or go on with what node1 has: muster volume adopt shop_data node1");
         var adoption = cluster.calls.adopt(
                 AdoptVolumeRequest.newBuilder().setName(VOLUME).setNode("node1").build());

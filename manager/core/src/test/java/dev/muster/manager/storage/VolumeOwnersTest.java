@@ -3,10 +3,13 @@ package dev.muster.manager.storage;
 import static dev.muster.manager.storage.SimulatedDisks.MEMBERS;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Availability;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -67,6 +70,29 @@ class VolumeOwnersTest extends DiskScenario {
         update(plain(1, Map.of()));
 
         assertThat(running("db")).isEqualTo(second).doesNotContain(first.node);
+    }
+
+    @Test
+    void aNumberedReplicaThatWasAllowedToStartEmptyCanReturn() {
+        deploy(numbered("db", 2));
+        var labelled = numbered("db", 2);
+        labelled.getTaskBuilder()
+                .getContainerBuilder()
+                .getMountsBuilder(0)
+                .getVolumeBuilder()
+                .putLabels("muster.start-empty", "true");
+        drainFor("node1", () -> update(labelled));
+        assertThat(problems(HealthProblem.Topic.VOLUME)).isEmpty();
+        update(numbered("db", 2));
+        assertThat(problems(HealthProblem.Topic.VOLUME)).containsExactly("was left behind on node1");
+
+        var adoption = AdoptVolumeRequest.newBuilder().setName(MEMBERS);
+        assertThatThrownBy(() -> cluster.calls.adopt(adoption.setNode("node2").build()))
+                .hasMessageContaining("needs no adoption");
+        cluster.calls.adopt(adoption.setNode("node1").build());
+        pass(40);
+
+        assertThat(running("db")).containsExactly("node1", "node2");
     }
 
     @Test
@@ -146,6 +172,9 @@ class VolumeOwnersTest extends DiskScenario {
 
         var task = cluster.state().tasksByNode("node1").values().iterator().next();
         assertThat(SlotVolumes.expected(cluster.state(), task)).containsOnlyKeys(name);
+        faults.toggleMount(disks.host("node1").orElseThrow());
+        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceMap())
+                .containsOnlyKeys(name + "@node1");
     }
 
     @Test

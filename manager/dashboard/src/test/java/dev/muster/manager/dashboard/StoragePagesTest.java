@@ -313,6 +313,7 @@ class StoragePagesTest {
                     .as(path)
                     .containsSubsequence(
                             "has outdated data on elm",
+                            "Check elm",
                             "Fail over to oak…",
                             "\"quiet\" data-remote-dialog=\"adopt-elm\"")
                     .doesNotContain(": muster volume");

@@ -50,6 +50,10 @@ record HomeRequests(NewOperations begun) {
             adopt(returned(volume), nodeId);
             return;
         }
+        if (!VolumeRecords.isSingle(volume) && VolumeAdvice.of(state, volume).isEmpty()) {
+            throw refusal(
+                    volume, "needs no adoption: the tasks on " + host + " use it as it is, and no replica has left it");
+        }
         if (VolumeState.of(state, volume).isReadable() && !volume.getHome().equals(nodeId) && !request.getForce()) {
             throw refusal(
                     volume,
@@ -175,8 +179,9 @@ record HomeRequests(NewOperations begun) {
         if (begun.isLost(volume) && rejoined.isPresent()) {
             adopt(volume, rejoined.get());
         } else if (VolumeState.of(state, volume) instanceof VolumeState.Wrong) {
-            begun.response.addWarnings("volume " + volume.getName() + " loses its data, and its tasks start with what "
-                    + volume.getHomeName() + " has" + keptCopies(volume));
+            begun.response.addWarnings(
+                    "volume " + volume.getName() + " goes on without its data, so its tasks start with what "
+                            + volume.getHomeName() + " has" + keptCopies(volume));
             begun.changes.update(VolumeRecords.deleted(volume.toBuilder()).build());
         } else {
             drop(volume);

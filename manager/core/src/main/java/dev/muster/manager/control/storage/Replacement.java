@@ -10,6 +10,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.storage.VolumeGroup;
 import java.util.ArrayList;
@@ -57,6 +58,15 @@ record Replacement(NewOperations begun) {
         return ". " + volume.getHomeName() + " keeps its data for a day" + from + ", in volumes/.storage/aside";
     }
 
+    private boolean isOnSameOutdatedDisk(String name, Volume outdated) {
+        var state = begun.state;
+        return VolumeState.of(state, outdated) instanceof VolumeState.Wrong(var check, var _)
+                && check == DataCheck.OLDER
+                && VolumeRecords.on(state, name, outdated.getHome())
+                        .filter(other -> VolumeState.of(state, other).isReadable())
+                        .isPresent();
+    }
+
     /** The other volumes of the tasks move along if their node can read them. Those on a lost node that have no copies start empty. */
     void bringCompanions(VolumeGroup group, Volume arriving, String to) {
         var state = begun.state;
@@ -65,6 +75,10 @@ record Replacement(NewOperations begun) {
                 .toList();
         var moving = new TreeMap<String, List<Volume>>();
         for (var name : group.names()) {
+            if (!taken.contains(name) && isOnSameOutdatedDisk(name, arriving)) {
+                begun.response.addWarnings("volume " + name + " is on the same disk of " + arriving.getHomeName()
+                        + " and has no newer copy, so it may be outdated too");
+            }
             if (taken.contains(name) || arriving.getHome().equals(to)) {
                 continue;
             }

@@ -20,6 +20,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -64,9 +65,8 @@ public final class VolumeOperations {
         var uses = VolumeGroup.uses(state);
         var volumes = state.volumes().values().stream()
                 .filter(volume -> !volume.getImplicit()
-                        || (uses.containsKey(volume.getName())
-                                && volume.getOwnersCount() > 0
-                                && VolumeState.of(state, volume).isUnusable()))
+                        || (VolumeState.of(state, volume).isUnusable()
+                                && !SlotVolumes.services(state, volume).isEmpty()))
                 .toList();
         var response = ListStorageResponse.newBuilder();
         volumes.forEach(volume -> response.addVolumes(withExistingCopies(state, volume)));

@@ -50,12 +50,8 @@ public final class HomeVolumes {
 
     /** The names of these volumes for the tasks of a global service on one node. */
     static List<String> of(ServiceRevision revision, Node node) {
-        var platform = node.getDescription().getPlatform();
-        var host = new Placeholders.HostFacts(
-                node.getId(), node.getDescription().getHostname(), platform.getArchitecture(), platform.getOs());
         return sources(revision)
-                .flatMap(source ->
-                        name(source, unknown -> expand(revision, source, host, node.getId(), unknown)).stream())
+                .flatMap(source -> name(revision, source, 0, node).stream())
                 .distinct()
                 .toList();
     }
@@ -97,6 +93,15 @@ public final class HomeVolumes {
             var host = new Placeholders.HostFacts(unknown, unknown, unknown, unknown);
             return expand(revision, source, host, slot == 0 ? unknown : number, unknown);
         });
+    }
+
+    /** The same on a known node. Empty if it also depends on the task's id. */
+    public static Optional<String> name(ServiceRevision revision, String source, long slot, Node node) {
+        var platform = node.getDescription().getPlatform();
+        var host = new Placeholders.HostFacts(
+                node.getId(), node.getDescription().getHostname(), platform.getArchitecture(), platform.getOs());
+        var number = slot == 0 ? node.getId() : Long.toUnsignedString(slot);
+        return name(source, unknown -> expand(revision, source, host, number, unknown));
     }
 
     /** @param expansion gets a text that stands for all that is not known */

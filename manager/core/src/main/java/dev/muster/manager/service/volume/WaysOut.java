@@ -117,7 +117,12 @@ final class WaysOut {
                     .getVolumeList()
                     .getReadOnly()) {
                 repair(volume.getHome(), "repair the disk of " + home + ", which is read-only");
-            } else if (!newer) {
+            } else if (newer) {
+                repair(
+                        volume.getHome(),
+                        "if you still have it, mount the disk with its newest data on " + home
+                                + " to go on without loss");
+            } else {
                 repair(
                         volume.getHome(),
                         (check == DataCheck.UNREADABLE ? "repair" : "mount") + " the disk with its "
@@ -125,9 +130,9 @@ final class WaysOut {
                                 + ", and its tasks start by themselves");
             }
             copyAway();
-            earlierState(newer ? "" : "if the disk is lost, ");
+            earlierState(newer ? "otherwise " : "if the disk is lost, ");
             if (newer || check != DataCheck.OLDER) {
-                copy(newer ? "" : "if the disk is lost, ", !newer);
+                copy(newer ? "otherwise " : "if the disk is lost, ", !newer);
             }
         }
         if (found.hasVersion()) {
@@ -220,7 +225,8 @@ final class WaysOut {
             adopt(id, use + ", unless that is only a clone");
             repair(
                     volume.getHome(),
-                    "if it is, " + (found instanceof VolumeState.Lost ? "start " : "mount the right disk on ") + home
+                    "if it is, " + (found instanceof VolumeState.Lost ? "start " : "mount the right disk on ")
+                            + (host(id).equals(home) ? "the old node " : "") + home
                             + ", which may have later writes");
         }
         return true;

@@ -197,8 +197,7 @@ final class RecordOwners {
         var owner = SlotVolumes.owner(state, task);
         owner.record(state, name)
                 .flatMap(earlier -> records.get(earlier.getId()))
-                .ifPresent(
-                        earlier -> store(owner.leave(state, earlier.toBuilder()).clearLeftBy()));
+                .ifPresent(earlier -> store(owner.leave(state, earlier.toBuilder())));
         here(name, task.getNodeId()).ifPresent(volume -> release(task, volume.toBuilder()));
     }
 

@@ -128,6 +128,9 @@ public record VolumesView(
                 for (Mount mount : mounts(revision.getTask())) {
                     expanded.add(mount.getSource());
                     String name = HomeVolumes.name(revision, mount.getSource(), task.getSlot())
+                            .or(() -> state.node(task.getNodeId())
+                                    .flatMap(node ->
+                                            HomeVolumes.name(revision, mount.getSource(), task.getSlot(), node)))
                             .orElse(mount.getSource());
                     var there = nodes.computeIfAbsent(name, _ -> new TreeSet<>());
                     if (task.getStatus().getState() == TaskState.TASK_RUNNING) {
