@@ -178,6 +178,25 @@ class VolumeOwnersTest extends DiskScenario {
     }
 
     @Test
+    void nothingIsAdvisedForTheFormerNodeOfAGlobalTaskThatRunsAgain() {
+        deploy(mounting(Specs.global("db"), "logs-{{.Node.Platform.OS}}", Map.of()));
+        var host = disks.host("node1").orElseThrow();
+        var name = SlotVolumes.owned(cluster.state(), cluster.task("db")).getFirst();
+        host.disk.copies.put(Place.of(name), new Copy("first", 0, BitSet.valueOf(new long[] {1}), ""));
+        pass(5);
+        host.disconnect();
+        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceMap())
+                .containsOnlyKeys(name + "@node1");
+
+        var other = disks.host("node2").orElseThrow();
+        other.disk.copies.putAll(host.disk.copies);
+        pass(5);
+
+        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceMap())
+                .isEmpty();
+    }
+
+    @Test
     void aChangeThatEndsTheWaitForDataSaysSo() {
         faults.toggleMount(deploy(plain(1, Map.of())));
         pass(10);

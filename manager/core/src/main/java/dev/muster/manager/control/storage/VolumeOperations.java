@@ -64,6 +64,7 @@ public final class VolumeOperations {
         }
         var uses = VolumeGroup.uses(state);
         var volumes = state.volumes().values().stream()
+                .filter(volume -> volume.getBackupsCount() > 0 || !SlotVolumes.hasSuccessor(state, volume))
                 .filter(volume -> !volume.getImplicit()
                         || (VolumeState.of(state, volume).isUnusable()
                                 && !SlotVolumes.services(state, volume).isEmpty()))

@@ -65,6 +65,17 @@ public final class SlotVolumes {
                 && state.node(volume.getHome()).isPresent();
     }
 
+    /** Whether the volume's node is lost, and tasks use the same data on another one, as after its host has joined again. */
+    public static boolean hasSuccessor(ClusterState state, Volume volume) {
+        if (VolumeRecords.isSingle(volume) || !(VolumeState.of(state, volume) instanceof VolumeState.Lost)) {
+            return false;
+        }
+        var name = volume.getName();
+        return state.volumeIndex().reportedAs(name, volume.getVersion().getId()).values().stream()
+                .flatMap(found -> VolumeRecords.on(state, name, found.getNodeId()).stream())
+                .anyMatch(other -> VolumeState.of(state, other).isReadable());
+    }
+
     /** The names of the existing services whose slots own the volume, and which still mount one of that name. */
     public static List<String> services(ClusterState state, VolumeOrBuilder volume) {
         return volume.getOwnersList().stream()

@@ -21,6 +21,7 @@ import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
@@ -148,11 +149,15 @@ public record VolumesView(
                 use.nodes().addAll(there);
             });
         }
-        state.volumes()
-                .values()
-                .forEach(volume -> uses.computeIfAbsent(volume.getName(), _ -> new Use())
-                        .records()
-                        .add(volume));
+        for (var volume : state.volumes().values()) {
+            var use = uses.computeIfAbsent(volume.getName(), _ -> new Use());
+            use.records().add(volume);
+            // A node that is down has no task that would give the name of its own volume.
+            if (use.services().isEmpty() && volume.getOwnersCount() > 0) {
+                SlotVolumes.services(state, volume)
+                        .forEach(name -> state.serviceNamed(name).ifPresent(use.services()::add));
+            }
+        }
         return uses;
     }
 
