@@ -103,7 +103,7 @@ class FirstAdviceTest extends DiskScenario {
     }
 
     @Test
-    void whatAnEarlierMoveHasLeftIsBetterThanNothing() {
+    void theCopyOfAnEarlierMoveIsBetterThanNothing() {
         var first = deploy(withoutCopies());
         var second = moveTo(cluster.other(first.node));
         var third = moveTo(cluster.other(first.node, second.node));
