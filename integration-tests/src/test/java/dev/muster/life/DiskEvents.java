@@ -149,6 +149,10 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
             assertThat(problem.path("Name").asText()).isEqualTo(Ledger.VOLUME);
             assertThat(problem.path("Text").asText()).startsWith(cause);
             assertThat(problem.path("Severity").asText()).isEqualTo("failing");
+            if (cause.startsWith("has outdated data")) {
+                // The standby node may still be booting.
+                assertThat(problem.path("Fix").asText()).doesNotContain("Start node-");
+            }
             problem.path("Fix").asText().lines().forEach(ways::add);
         }));
         life.note("    status: " + Ledger.VOLUME + " " + cause + ": " + String.join(" | ", ways));
