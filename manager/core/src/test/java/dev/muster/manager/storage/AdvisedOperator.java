@@ -13,6 +13,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -76,6 +77,9 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
             journal.add("    followed: join a host with its disk");
             return true;
         }
+        if (text.contains("compare its files")) {
+            disks.hosts.forEach(host -> disks.compared.add(host.disk.copies.get(Place.of(SimulatedDisks.VOLUME))));
+        }
         for (var way = WAY.matcher(text); way.find(); ) {
             if (way.group("repair") != null ? repair(way.group("host")) : commands && command(way)) {
                 journal.add("    followed: " + way.group());
@@ -111,28 +115,25 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
         boolean force = way.group("force") != null;
         var node = Objects.requireNonNullElse(way.group("node"), "");
         var calls = cluster.calls;
-        disks.advised(
-                switch (way.group("command")) {
-                    case "volume promote" ->
-                        calls.promote(PromoteVolumeRequest.newBuilder()
-                                .setName(name)
-                                .setForce(force)
-                                .build());
-                    case "volume restore" ->
-                        calls.restore(
-                                RestoreVolumeRequest.newBuilder().setName(name).build());
-                    case "volume adopt" ->
-                        calls.adopt(AdoptVolumeRequest.newBuilder()
-                                .setName(name)
-                                .setNode(node)
-                                .setForce(force)
-                                .build());
-                    case "volume forget" ->
-                        calls.forget(
-                                ForgetVolumeRequest.newBuilder().setName(name).build());
-                    case "volume move" -> cluster.move(name, node);
-                    default -> throw new AssertionError("unknown advice: " + way.group());
-                });
+        disks.advised(() -> switch (way.group("command")) {
+            case "volume promote" ->
+                calls.promote(PromoteVolumeRequest.newBuilder()
+                        .setName(name)
+                        .setForce(force)
+                        .build());
+            case "volume restore" ->
+                calls.restore(RestoreVolumeRequest.newBuilder().setName(name).build());
+            case "volume adopt" ->
+                calls.adopt(AdoptVolumeRequest.newBuilder()
+                        .setName(name)
+                        .setNode(node)
+                        .setForce(force)
+                        .build());
+            case "volume forget" ->
+                calls.forget(ForgetVolumeRequest.newBuilder().setName(name).build());
+            case "volume move" -> cluster.move(name, node);
+            default -> throw new AssertionError("unknown advice: " + way.group());
+        });
         return true;
     }
 }

@@ -5,6 +5,7 @@ import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.ServiceSpec;
@@ -54,6 +55,37 @@ class FirstAdviceTest extends DiskScenario {
         assertThat(advice().ways().getFirst().text()).endsWith("unless that is only a clone");
         assertRunsAfterAdvice(1);
         assertThat(cluster.task("db").getNodeId()).isEqualTo(home.node);
+    }
+
+    @Test
+    void twoClonesOfOneGenerationAreBothNamed() {
+        var home = deploy(withoutCopies());
+        home.disconnect();
+        faults.copy(home, false);
+        faults.copy(home, false);
+        pass(10);
+
+        assertThat(advice().ways().getFirst().text())
+                .matches("first compare its files on (host4 and host5|host5 and host4), .*");
+    }
+
+    @Test
+    void anAdoptionSaysThatTheFormerHomeKeepsWhatItHas() {
+        var home = deploy(database("10s"));
+        var early = home.disk.snapshot();
+        pass(30);
+        home.disconnect();
+        faults.copy(home, false);
+        home.boot(early);
+        pass(10);
+
+        var response = cluster.calls.adopt(
+                AdoptVolumeRequest.newBuilder().setName(VOLUME).setNode("host4").build());
+        pass(60);
+
+        assertThat(response.getWarningsList())
+                .containsExactly("volume shop_data now has its home on host4. What its former home has stays there");
+        assertThat(home.disk.copies).containsKey(Place.of(VOLUME));
     }
 
     @Test

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,9 @@ final class SimulatedDisks {
 
     /** Copies whose generations do not show that they are newer: a clone's, and those of a node that restored managers have overtaken. */
     final Set<Copy> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Clones of one generation. The advice has told the user to compare them, and this one chooses blindly. */
+    final Set<Copy> compared = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ClusterState restored = ClusterState.EMPTY;
     private BitSet advised = new BitSet();
@@ -151,23 +155,20 @@ final class SimulatedDisks {
     }
 
     /** The first advice may lose nothing of which there is a copy, whatever it announces. */
-    void advised(StorageResponse response) {
+    void advised(Supplier<StorageResponse> command) {
+        var before = record();
+        var response = command.get();
         // An outdated volume on which a task has run has writes of its own, so no advice keeps all.
-        copy(record().getHome(), Place.of(VOLUME))
-                .filter(home -> DataCheck.of(record().getVersion(), home.version()) == DataCheck.OLDER)
+        copy(before.getHome(), Place.of(VOLUME))
+                .filter(home -> DataCheck.of(before.getVersion(), home.version()) == DataCheck.OLDER)
                 .ifPresent(home -> promised(VOLUME)
                         .andNot(without(
                                 home.writes(), existing(_ -> true, _ -> true, (_, copy) -> !copy.equals(home)))));
         advised = known(
                 true,
-                (place, copy) -> (place.equals(Place.of(VOLUME)) && isComparable(copy)) || isRecorded(place, copy));
+                (place, copy) ->
+                        (place.equals(Place.of(VOLUME)) && !compared.contains(copy)) || isRecorded(place, copy));
         announce(response, advised);
-    }
-
-    /** Two clones may differ at the same generation. */
-    private boolean isComparable(Copy volume) {
-        var versions = hosts.stream().map(host -> host.disk.look(VOLUME).getVersion());
-        return versions.filter(volume.version()::equals).count() < 2;
     }
 
     /** What the listed backups and a usable standby copy have. */

@@ -155,7 +155,8 @@ record HomeRequests(NewOperations begun) {
         }
         if (VolumeRecords.hasHome(volume) && !volume.getHome().equals(nodeId)) {
             begun.response.addWarnings("volume " + volume.getName() + " now has its home on "
-                    + (host.equals(volume.getHomeName()) ? "the new node " : "") + host);
+                    + (host.equals(volume.getHomeName()) ? "the new node " : "") + host
+                    + (has(volume, volume.getHome()) ? ". What its former home has stays there" : ""));
         }
         VolumeRecords.homed(state, next, nodeId, begun.changes.at());
         return (staysOpen ? DivergedCopies.carryOver(volume, next) : next).build();

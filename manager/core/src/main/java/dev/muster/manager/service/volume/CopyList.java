@@ -161,6 +161,19 @@ public final class CopyList {
         if (!volume.hasVersion()) {
             return LegacyVolumes.namesake(state, volume);
         }
+        return allElsewhere(state, volume).map(ReportedVolume::getNodeId).findFirst();
+    }
+
+    /** A further node whose volume has the same generation as that of {@link #elsewhere}. Nothing shows which is newer. */
+    static Optional<String> alsoElsewhere(ClusterState state, Volume volume) {
+        var best = allElsewhere(state, volume).limit(2).toList();
+        return best.size() == 2
+                        && best.getFirst().getVersion().equals(best.getLast().getVersion())
+                ? Optional.of(best.getLast().getNodeId())
+                : Optional.empty();
+    }
+
+    private static Stream<ReportedVolume> allElsewhere(ClusterState state, Volume volume) {
         var name = volume.getName();
         return state.volumeIndex().reportedAs(name, volume.getVersion().getId()).values().stream()
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OK)
@@ -170,13 +183,15 @@ public final class CopyList {
                         // A clone was there beside the home, and its disk appears only afterwards.
                         .thenComparing(
                                 found -> Timestamps.instant(found.getMeta().getCreatedAt()), Comparator.reverseOrder()))
-                .map(ReportedVolume::getNodeId)
-                .filter(id ->
-                        !id.equals(volume.getHome()) && state.node(id).isPresent() && !arrivesOrLeaves(state, name, id))
-                .filter(id -> VolumeRecords.on(state, name, id)
-                        .filter(VolumeRecords::hasHome)
-                        .isEmpty())
-                .findFirst();
+                .filter(found -> {
+                    var id = found.getNodeId();
+                    return !id.equals(volume.getHome())
+                            && state.node(id).isPresent()
+                            && !arrivesOrLeaves(state, name, id)
+                            && VolumeRecords.on(state, name, id)
+                                    .filter(VolumeRecords::hasHome)
+                                    .isEmpty();
+                });
     }
 
     /** The node with another volume of that name, which was copied after the state from which the managers were restored. */

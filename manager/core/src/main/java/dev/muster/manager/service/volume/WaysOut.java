@@ -216,6 +216,11 @@ final class WaysOut {
             adopt(id, "use the newer volume of that name on " + there);
             return true;
         }
+        CopyList.alsoElsewhere(state, volume)
+                .ifPresent(twin -> repair(
+                        twin,
+                        "first compare its files on " + reference(id) + " and " + reference(twin)
+                                + ", because either may have the later writes, and adopt the newer one"));
         var found = VolumeState.of(state, volume);
         var use = (found instanceof VolumeState.Lost ? "use the same data on " : "use its newest data on ") + there;
         if (found.equals(new VolumeState.Lost(true))
