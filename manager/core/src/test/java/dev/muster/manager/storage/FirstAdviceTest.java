@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -86,6 +87,27 @@ class FirstAdviceTest extends DiskScenario {
         assertThat(response.getWarningsList())
                 .containsExactly("volume shop_data now has its home on host4. What its former home has stays there");
         assertThat(home.disk.copies).containsKey(Place.of(VOLUME));
+    }
+
+    @Test
+    void aRestoreOfAllThatIsMissingDoesNotPassOverASecondVolumeThatHasRejoined() {
+        var daily = Map.of("muster.backup", "@daily");
+        var home = deploy(mounting(mounting(Specs.replicated("db", 1), VOLUME, daily), LOGS, daily));
+        backUp();
+        backUp(LOGS);
+        home.disconnect();
+        var disk = home.disk.snapshot();
+        disk.copies.remove(Place.of(VOLUME));
+        disks.host(cluster.other(home.node)).orElseThrow().boot(disk);
+        pass(10);
+
+        var response = cluster.calls.restore(
+                RestoreVolumeRequest.newBuilder().setMissing(true).build());
+
+        assertThat(response.getOperationsList()).isEmpty();
+        assertThat(response.getRefusalsList())
+                .isNotEmpty()
+                .allSatisfy(text -> assertThat(text).contains("muster volume adopt shop_logs"));
     }
 
     @Test
