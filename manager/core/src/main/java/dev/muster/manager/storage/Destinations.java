@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
 public final class Destinations {
@@ -110,10 +111,11 @@ public final class Destinations {
                 || !node.getVolumeList().getError().isEmpty()) {
             return Optional.of(host + " cannot write to its volumes");
         }
-        // A node that has a copy of them has its disk.
+        // The other volumes of the tasks must be able to follow a copy that the node has.
         if (!forCopies
-                && !arriving.stream()
-                        .allMatch(state.volumeIndex().reportedBy(node.getId()).keySet()::contains)) {
+                && !arriving.isEmpty()
+                && Stream.concat(arriving.stream(), group.names().stream())
+                        .noneMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
             var missing = VolumeRecords.missingOn(state, node.getId());
             if (missing.isPresent()) {
                 return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");
