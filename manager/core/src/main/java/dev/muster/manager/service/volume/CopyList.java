@@ -137,6 +137,16 @@ public final class CopyList {
                 other -> other.toBuilder().setReplaced(copy.getReplaced()).build());
     }
 
+    /** A standby copy on the node that the record lacks, and that may have writes which a restore has given up since. */
+    public static Optional<StandbyCopy> fromFormerHome(ClusterState state, Volume volume, String nodeId) {
+        if (nodeId.equals(volume.getStandby().getNodeId()) || volume.hasDivergence()) {
+            return Optional.empty();
+        }
+        var reported = state.volumeIndex().reported(volume.getName(), nodeId);
+        return newestStandby(reported, volume.getVersion().getId())
+                .filter(copy -> Timestamps.instant(copy.getAt()).isBefore(Timestamps.instant(volume.getHomedAt())));
+    }
+
     /** The newest standby copy of this data that a node has reported. */
     public static Optional<StandbyCopy> newestStandby(ReportedVolume reported, String dataId) {
         return reported.getStandbyMap().entrySet().stream()
@@ -194,10 +204,12 @@ public final class CopyList {
                 });
     }
 
-    /** The node with another volume of that name, which was copied after the state from which the managers were restored. */
+    /** The node with another volume of that name, which was copied after the state from which the managers were restored, and after this one. */
     static Optional<String> madeAnew(ClusterState state, Volume volume) {
         return state.volumeIndex().reportedAs(volume.getName()).values().stream()
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OTHER
+                        && found.getVersion().getGeneration()
+                                > volume.getVersion().getGeneration()
                         && DivergedCopies.isForeign(volume, found.getVersion().getGeneration()))
                 .filter(found -> state.node(found.getNodeId()).isPresent()
                         && !VolumeRecords.hasOwn(state, volume.getName(), found.getNodeId()))

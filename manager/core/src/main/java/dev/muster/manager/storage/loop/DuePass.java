@@ -248,6 +248,14 @@ final class DuePass {
                     .build()));
             return;
         }
+        var inTheWay = volumes.stream()
+                .flatMap(volume -> CopyList.fromFormerHome(state, volume, to.get()).stream()
+                        .map(copy -> volume.toBuilder().setStandby(copy)))
+                .toList();
+        if (!inTheWay.isEmpty()) {
+            inTheWay.forEach(this::setAside);
+            return;
+        }
         var operation = Operations.of(StorageOperation.Type.STANDBY, volumes, random, now)
                 .setFrom(first.getHome())
                 .setTo(to.get());
@@ -257,6 +265,17 @@ final class DuePass {
                     .setDirectory(1 - standbyOf(volumes.get(i)).getDirectory());
         }
         begin(operation, volumes);
+    }
+
+    private void setAside(Volume.Builder withCopy) {
+        if (active.stream()
+                .noneMatch(one -> one.getType() == StorageOperation.Type.RETIRE
+                        && one.getTo().equals(withCopy.getStandby().getNodeId())
+                        && StorageOperations.names(one).contains(withCopy.getName()))) {
+            var changes = new ChangeSetBuilder(now, origin);
+            Operations.retireStandby(state, withCopy, true, changes, random);
+            changeSets.add(changes.build());
+        }
     }
 
     /** A first copy reads all data, so a node keeps its copies through a reboot. */
