@@ -13,7 +13,6 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -72,13 +71,23 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
     }
 
     private boolean takeFirst(String text, boolean commands) {
-        if (text.contains("join a host with its disk")
+        // The host of a node that is down or removed may have joined again.
+        if (text.matches("(?is).*(join a host with its disk|start \\w+( with the right disk)?) to go on without loss.*")
                 && disks.hosts.stream().filter(host -> host.rejoined).anyMatch(SimulatedHost::repair)) {
             journal.add("    followed: join a host with its disk");
             return true;
         }
         if (text.contains("compare its files")) {
-            disks.hosts.forEach(host -> disks.compared.add(host.disk.copies.get(Place.of(SimulatedDisks.VOLUME))));
+            disks.hosts.forEach(host -> disks.compared.addAll(host.disk.copies.values()));
+            disks.unordered.addAll(disks.compared);
+        }
+        for (var host : disks.hosts) {
+            if (host.cut && text.contains("unused volumes on " + NodeName.of(cluster.state(), host.node) + ",")) {
+                host.cut = false;
+                host.report();
+                journal.add("    followed: remove unused volumes");
+                return true;
+            }
         }
         for (var way = WAY.matcher(text); way.find(); ) {
             if (way.group("repair") != null ? repair(way.group("host")) : commands && command(way)) {

@@ -10,8 +10,10 @@ import dev.muster.api.Hooks;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
 import dev.muster.api.WorkVolume;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Specs;
@@ -67,7 +69,11 @@ class FirstAdviceTest extends DiskScenario {
         pass(10);
 
         assertThat(advice().ways().getFirst().text())
-                .matches("first compare its files on (host4 and host5|host5 and host4), .*");
+                .matches("first compare its files on (host4 with those on host5|host5 with those on host4), .*");
+        assertThat(advice().ways())
+                .filteredOn(way -> way.action() == VolumeAdvice.Action.ADOPT)
+                .map(VolumeAdvice.Way::nodeId)
+                .containsExactlyInAnyOrder("node4", "node5");
     }
 
     @Test
@@ -108,6 +114,75 @@ class FirstAdviceTest extends DiskScenario {
         assertThat(response.getRefusalsList())
                 .isNotEmpty()
                 .allSatisfy(text -> assertThat(text).contains("muster volume adopt shop_logs"));
+    }
+
+    @Test
+    void aCopyWithAHigherGenerationThanTheRejoinedDiskIsNamed() {
+        var home = deploy(withoutCopies());
+        var target = disks.host(cluster.other(home.node)).orElseThrow();
+        home.disconnect();
+        var data = home.disk.copies.get(Place.of(VOLUME));
+        target.disk.copies.put(new Place(VOLUME, Place.ASIDE + "1767225600-0"), data.at(data.generation() + 1));
+        target.report();
+        faults.copy(home, false);
+        pass(10);
+
+        assertThat(advice().ways().getFirst().text()).startsWith("first compare its files on host4 with the old copy");
+        assertThat(advice().ways().getLast().command()).isEqualTo("muster volume promote --force shop_data");
+    }
+
+    @Test
+    void aVolumeThatACutListLacksMayBeThere() {
+        var home = deploy(withoutCopies());
+        var early = home.disk.snapshot();
+        moveTo(cluster.other(home.node));
+        moveTo(home.node);
+        home.cut = true;
+
+        home.boot(early);
+
+        assertThat(advice().ways().get(1).text()).startsWith("remove unused volumes on " + home.node);
+    }
+
+    @Test
+    void aSecondVolumeFollowsTheCopyToANodeThatMissesAnotherVolume() {
+        var home = deploy(mounting(database("10s"), LOGS, Map.of()));
+        var standby = standby();
+        simulation.create(Specs.constrained(
+                mounting(Specs.replicated("other", 1), "shop_other", Map.of()), "node.id==" + standby.node));
+        var early = home.disk.snapshot();
+        pass(30);
+        home.boot(early);
+        standby.disk.copies.remove(Place.of("shop_other"));
+        standby.boot(standby.disk);
+        pass(5);
+
+        var response = cluster.calls.promote(promotion().build());
+
+        assertThat(response.getOperationsList())
+                .map(StorageOperation::getTo)
+                .containsExactly(standby.node, standby.node);
+    }
+
+    @Test
+    void aRestoreKeepsTheLaterWritesOfAStandbyHostThatHasJoinedAgain() {
+        var home = deploy(database("10s"));
+        backUp();
+        pass(30);
+        var standby = standby();
+        standby.disconnect();
+        var later = standby.disk.copies.get(
+                Place.standby(VOLUME, disks.record().getStandby().getDirectory()));
+        simulation.removeNode(cluster.other(home.node, standby.node));
+        var restore = RestoreVolumeRequest.newBuilder().setName(VOLUME).setAt(Timestamps.of(simulation.now()));
+        disks.announce(cluster.calls.restore(restore.build()), new BitSet());
+        pass(60);
+
+        faults.rejoin(standby);
+        pass(60);
+
+        assertThat(standby()).isSameAs(standby);
+        assertThat(standby.disk.copies).containsValue(later);
     }
 
     @Test

@@ -36,6 +36,23 @@ class RestoredManagersTest extends DiskScenario {
     }
 
     @Test
+    void aVolumeThatWasMadeAnewGivesWayToALaterCopyOfTheRecordedOne() {
+        var home = deploy(database("10s"));
+        long issued = disks.record().getIssued();
+        var data = home.disk.copies.get(Place.of(VOLUME));
+        var clone = standby();
+        var other = disks.host(cluster.other(home.node, clone.node)).orElseThrow();
+        home.disconnect();
+        other.disk.copies.put(Place.of(VOLUME), new SimulatedDisk.Copy("anew", issued + 1, new BitSet(), ""));
+        clone.disk.copies.put(Place.of(VOLUME), data.at(issued + 2));
+        other.report();
+        clone.report();
+        pass(1);
+
+        assertThat(advice().ways().getFirst().command()).isEqualTo("muster volume adopt shop_data " + clone.node);
+    }
+
+    @Test
     void aNewerCopyOfAVolumeThatWasMadeAnewIsNotPassedOver() {
         var home = deploy(database("10s"));
         faults.snapshot();

@@ -91,7 +91,7 @@ final class SimulatedDisks {
     /** Copies whose generations do not show that they are newer: a clone's, and those of a node that restored managers have overtaken. */
     final Set<Copy> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Clones of one generation. The advice has told the user to compare them, and this one chooses blindly. */
+    /** The advice has told the user to compare these copies, and this one chooses blindly. */
     final Set<Copy> compared = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ClusterState restored = ClusterState.EMPTY;

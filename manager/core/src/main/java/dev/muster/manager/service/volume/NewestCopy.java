@@ -107,6 +107,12 @@ public record NewestCopy(
         return isStandby() && CopyList.isReachable(state, standby.orElseThrow());
     }
 
+    /** Whether the usable standby copy has a higher generation than the node's volume. */
+    boolean isAheadOf(String nodeId) {
+        var found = state.volumeIndex().reported(volume.getName(), nodeId);
+        return isUsableStandby() && DataCheck.of(standby.orElseThrow().getVersion(), found) == DataCheck.OLDER;
+    }
+
     /** Whether the home has outdated data, and the newest usable copy has later data. */
     public boolean isNewerThanHome() {
         var version = isUsableStandby()

@@ -110,12 +110,10 @@ final class WaysOut {
             }
         } else {
             boolean newer = newest.isNewerThanHome();
+            var list = state.node(volume.getHome()).orElseThrow().getVolumeList();
             if (LegacyVolumes.isDowngraded(state, volume)) {
                 repair(volume.getHome(), "upgrade " + home + ", which then checks whether its disk is older too");
-            } else if (state.node(volume.getHome())
-                    .orElseThrow()
-                    .getVolumeList()
-                    .getReadOnly()) {
+            } else if (list.getReadOnly()) {
                 repair(volume.getHome(), "repair the disk of " + home + ", which is read-only");
             } else if (newer) {
                 repair(
@@ -128,6 +126,12 @@ final class WaysOut {
                         (check == DataCheck.UNREADABLE ? "repair" : "mount") + " the disk with its "
                                 + (check == DataCheck.OLDER ? "newest " : "") + "data on " + home
                                 + ", and its tasks start by themselves");
+            }
+            if (check == DataCheck.MISSING && list.getCut()) {
+                repair(
+                        volume.getHome(),
+                        "remove unused volumes on " + home
+                                + ", which has too many to report them all, and may have an earlier state of it");
             }
             copyAway();
             earlierState(newer ? "otherwise " : "if the disk is lost, ");
@@ -216,11 +220,15 @@ final class WaysOut {
             adopt(id, "use the newer volume of that name on " + there);
             return true;
         }
-        CopyList.alsoElsewhere(state, volume)
-                .ifPresent(twin -> repair(
-                        twin,
-                        "first compare its files on " + reference(id) + " and " + reference(twin)
-                                + ", because either may have the later writes, and adopt the newer one"));
+        var twin = CopyList.alsoElsewhere(state, volume);
+        // That proves nothing: a move that fails while it installs the data leaves such a copy too.
+        boolean laterCopy = newest.isAheadOf(id);
+        twin.map(node -> "those on " + reference(node))
+                .or(() -> laterCopy ? Optional.of(newest.standbyText() + ", in volumes/.storage") : Optional.empty())
+                .ifPresent(rival -> repair(
+                        id,
+                        "first compare its files on " + reference(id) + " with " + rival
+                                + ", because either may have the later writes"));
         var found = VolumeState.of(state, volume);
         var use = (found instanceof VolumeState.Lost ? "use the same data on " : "use its newest data on ") + there;
         if (found.equals(new VolumeState.Lost(true))
@@ -233,6 +241,10 @@ final class WaysOut {
                     "if it is, " + (found instanceof VolumeState.Lost ? "start " : "mount the right disk on ")
                             + (host(id).equals(home) ? "the old node " : "") + home
                             + ", which may have later writes");
+        }
+        twin.ifPresent(node -> adopt(node, "or use what " + host(node) + " has"));
+        if (laterCopy) {
+            copy("or ", true);
         }
         return true;
     }
