@@ -24,7 +24,7 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
     static final String WAY_OUT = "the advice leads to a running database";
 
     private static final Pattern WAY = Pattern.compile(
-            "(?i)\\b(?<repair>start|mount|repair) (?:[a-z ]*(?:disk|old node)[a-z ]* )?(?<host>(?:node|host)\\d+)"
+            "(?i)\\b(?<repair>start|mount|repair|remove unused volumes on) (?:[a-z ]*(?:disk|old node)[a-z ]* )?(?<host>(?:node|host)\\d+)"
                     + "|(?<condition>(?:if the (?:host|disk) is lost|unless that is only a clone).*?)?muster (?<command>volume (?!status|cancel)\\w+|node rm)"
                     + "(?<force> --force)?(?: --at (?<at>\\S+))? (?<name>[\\w@]+)(?:(?:['`]? on)? (?<node>(?:node|host)\\d+))?");
 
@@ -81,16 +81,8 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
             disks.hosts.forEach(host -> disks.compared.addAll(host.disk.copies.values()));
             disks.unordered.addAll(disks.compared);
         }
-        for (var host : disks.hosts) {
-            if (host.cut && text.contains("unused volumes on " + NodeName.of(cluster.state(), host.node) + ",")) {
-                host.cut = false;
-                host.report();
-                journal.add("    followed: remove unused volumes");
-                return true;
-            }
-        }
         for (var way = WAY.matcher(text); way.find(); ) {
-            if (way.group("repair") != null ? repair(way.group("host")) : commands && command(way)) {
+            if (way.group("repair") != null ? repair(way) : commands && command(way)) {
                 journal.add("    followed: " + way.group());
                 return true;
             }
@@ -98,13 +90,21 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
         return false;
     }
 
-    /** Whether a host of that name could be started, or its disk mounted or repaired. */
-    private boolean repair(String hostname) {
+    /** Whether a host of that name could be started, or its disk mounted, repaired or tidied. */
+    private boolean repair(Matcher way) {
         boolean done = false;
         for (var host : disks.hosts) {
-            done |= NodeName.of(cluster.state(), host.node).equals(hostname) && host.repair();
+            done |= NodeName.of(cluster.state(), host.node).equals(way.group("host"))
+                    && (way.group("repair").endsWith("volumes on") ? tidy(host) : host.repair());
         }
         return done;
+    }
+
+    private static boolean tidy(SimulatedHost host) {
+        boolean needed = host.cut;
+        host.cut = false;
+        host.report();
+        return needed;
     }
 
     private boolean command(Matcher way) {
