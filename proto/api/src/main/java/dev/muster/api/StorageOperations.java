@@ -3,12 +3,22 @@ package dev.muster.api;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** What the state of an operation on volumes means, and its words for users. Pure. */
 public final class StorageOperations {
     private StorageOperations() {}
+
+    /** The last backup of the data that the volume has now. One of a deleted volume of that name does not protect it. */
+    public static Optional<VolumeBackup> lastBackup(Volume volume) {
+        var id = volume.getVersion().getId();
+        return volume.getBackupsList().reversed().stream()
+                .filter(backup -> id.isEmpty()
+                        || List.of(id, "").contains(backup.getVersion().getId()))
+                .findFirst();
+    }
 
     public static boolean ended(StorageOperation operation) {
         return operation.getStep() == StorageOperation.Step.DONE || operation.getStep() == StorageOperation.Step.FAILED;

@@ -6,6 +6,7 @@ import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.output.AdviceLines;
 import dev.muster.cli.output.Listing;
@@ -75,9 +76,9 @@ final class StorageStatus {
                 "Node",
                 volume.getHome().isEmpty() ? "(no data)" : node(storage, volume.getHome(), volume.getHomeName()),
                 "Backup",
-                volume.getBackupsCount() == 0
-                        ? ""
-                        : RelativeTime.ago(volume.getBackupsList().getLast().getAt(), now),
+                StorageOperations.lastBackup(volume)
+                        .map(last -> RelativeTime.ago(last.getAt(), now))
+                        .orElse(""),
                 "Standby",
                 volume.hasStandby()
                         ? copy(storage, volume.getStandby(), now)
@@ -117,10 +118,10 @@ final class StorageStatus {
         if (storage.containsGaps(volume.getId())) {
             problems.add(storage.getGapsOrThrow(volume.getId()));
         }
-        if (volume.getBackupsCount() > 0
-                && !volume.getBackupsList().getLast().getWarning().isEmpty()) {
-            problems.add(volume.getBackupsList().getLast().getWarning());
-        }
+        StorageOperations.lastBackup(volume)
+                .map(VolumeBackup::getWarning)
+                .filter(text -> !text.isEmpty())
+                .ifPresent(problems::add);
         return problems;
     }
 }

@@ -161,8 +161,9 @@ public final class BackupStatus {
 
     private CopyStatus.Builder withTimes(NewestCopy newest, CopyStatus.Builder row) {
         newest.standby()
+                .filter(copy -> !copy.getNodeId().equals(newest.volume().getHome()))
                 .ifPresent(copy -> row.setOtherNode(node(copy.getNodeId(), "")).setOtherNodeAt(copy.getAt()));
-        newest.backup().ifPresent(backup -> {
+        newest.ownBackup().ifPresent(backup -> {
             row.setOutsideAt(backup.getAt());
             if (!backup.getWarning().isEmpty()) {
                 row.addNotes(backup.getWarning());
@@ -183,7 +184,7 @@ public final class BackupStatus {
             row.addProblems("backup failed: " + volume.getBackupFailure().getMessage());
         } else if (volume.hasBackupDueAt()
                 && target.isPresent()
-                && newest.backup().isEmpty()) {
+                && newest.ownBackup().isEmpty()) {
             row.addNotes("the first backup is due at " + StorageOperations.time(volume.getBackupDueAt()));
         }
         if (volume.hasStandbyFailure()) {
@@ -196,6 +197,9 @@ public final class BackupStatus {
             row.addNotes("there is no standby copy yet");
         }
         DeletedVolumes.earlierData(state, volume).forEach(row::addNotes);
+        if (!newest.backup().equals(newest.ownBackup())) {
+            row.addNotes("only its earlier data has a backup. " + DeletedVolumes.restore(newest));
+        }
         var advice = VolumeAdvice.of(state, volume).map(VolumeAdvice::line);
         if (!(VolumeState.of(state, volume) instanceof VolumeState.Lost)) {
             advice.ifPresent(row::addProblems);

@@ -3,6 +3,7 @@ package dev.muster.manager.monitoring.metrics;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
 import dev.muster.api.LetterCase;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Operations;
@@ -43,13 +44,12 @@ public final class StorageMetrics {
     }
 
     private static void addCopies(Volume volume, Families to) {
-        if (volume.getBackupsCount() > 0) {
-            var last = volume.getBackupsList().getLast();
+        StorageOperations.lastBackup(volume).ifPresent(last -> {
             to.gauge("muster_volume_backup_timestamp_seconds", "Time of the last backup", "volume")
                     .add(last.getAt().getSeconds(), volume.getId());
             to.gauge("muster_volume_backup_bytes", "Size of the files in the last backup", "volume")
                     .add(last.getBytes(), volume.getId());
-        }
+        });
         if (volume.hasStandby()) {
             to.gauge("muster_volume_standby_timestamp_seconds", "Time of the data in the standby copy", "volume")
                     .add(volume.getStandby().getAt().getSeconds(), volume.getId());

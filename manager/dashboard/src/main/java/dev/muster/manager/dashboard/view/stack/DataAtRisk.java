@@ -106,7 +106,7 @@ public record DataAtRisk(
         boolean scheduled = !volume.getPolicy().getSchedule().isEmpty();
         boolean standby = volume.getPolicy().hasStandby();
         boolean late = volume.hasBackupFailure() || VolumePolicies.overdue(volume, model.now());
-        Loss damaged = newest.backup()
+        Loss damaged = newest.ownBackup()
                 .map(backup -> new Loss(
                         scheduled && !late ? Mark.OK : Mark.WARN,
                         writes(backup.getAt(), end),
