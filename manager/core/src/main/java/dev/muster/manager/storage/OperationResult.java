@@ -1,5 +1,6 @@
 package dev.muster.manager.storage;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
 import dev.muster.api.DataVersion;
@@ -20,6 +21,7 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.LegacyVolumes;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -182,6 +184,12 @@ record OperationResult(
             // The record may not list the backup, nor the earlier ones.
             volume.clearSkipped().clearDivergence();
         }
+        boolean discards = operation.getType() != StorageOperation.Type.MOVE
+                && (!operation.getHomeLost() || operation.hasNotAfter());
+        if (discards && NewestCopy.of(state, before).backup().isPresent()) {
+            // The newest backup and the data that is set aside have what the user wanted to get rid of.
+            owed(volume.setDiscardedBelow(order.getGeneration()), Timestamps.of(changes.at()));
+        }
         if (DataGenerations.isFromLaterState(before, before.getVersion())) {
             DataGenerations.confirm(volume, before.getVersion());
         }
@@ -198,9 +206,13 @@ record OperationResult(
     }
 
     private void owed(Volume.Builder volume) {
+        owed(volume, operation.getMeta().getCreatedAt());
+    }
+
+    private void owed(Volume.Builder volume, Timestamp since) {
         if (!volume.hasBackupDueAt()
                 || Timestamps.instant(volume.getBackupDueAt()).isAfter(changes.at())) {
-            volume.setBackupDueAt(operation.getMeta().getCreatedAt());
+            volume.setBackupDueAt(since);
         }
     }
 

@@ -95,6 +95,9 @@ public final class CopyList {
                 copies.add(reported(found, version).setAside(directory).build());
             }
         });
+        copies.replaceAll(copy -> copy.toBuilder()
+                .setReplaced(copy.getVersion().getGeneration() < volume.getDiscardedBelow())
+                .build());
         for (var old : old(volume)) {
             if (found.containsAside(old.getAside()) && !old.getNodeId().equals(found.getNodeId())) {
                 copies.add(old.toBuilder().setNodeId(found.getNodeId()).build());

@@ -97,6 +97,11 @@ public record NewestCopy(
         return backup.stream().allMatch(one -> compare(rank(copy), copy.getAt(), one.getVersion(), one.getAt()) >= 0);
     }
 
+    /** The backup, unless it is one of other data that the volume has had. */
+    public Optional<VolumeBackup> ownBackup() {
+        return backup.filter(_ -> StorageOperations.lastBackup(volume).isPresent());
+    }
+
     /** Whether there is a standby copy, and no newer backup. */
     public boolean isStandby() {
         return standby.filter(this::isAsNewAsBackup).isPresent();
@@ -124,7 +129,7 @@ public record NewestCopy(
     }
 
     /** The clones and former homes whose volume is outdated, but no older than the usable copies and newer than the home's. Newest first. */
-    List<String> withEarlierState() {
+    public List<String> withEarlierState() {
         var name = volume.getName();
         var id = volume.getVersion().getId();
         var home = state.volumeIndex().reported(name, volume.getHome()).getVersion();
@@ -143,7 +148,7 @@ public record NewestCopy(
         return state.volumeIndex().reportedAs(name).values().stream()
                 .filter(found -> !found.getNodeId().equals(volume.getHome())
                         && DataCheck.of(volume.getVersion(), found) == DataCheck.OLDER
-                        && found.getVersion().getGeneration() >= least)
+                        && found.getVersion().getGeneration() >= Math.max(least, volume.getDiscardedBelow()))
                 .sorted(Comparator.comparingLong(found -> -found.getVersion().getGeneration()))
                 .map(ReportedVolume::getNodeId)
                 .filter(node -> state.node(node).isPresent() && !VolumeRecords.hasOwn(state, name, node))
