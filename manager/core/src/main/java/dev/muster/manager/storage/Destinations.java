@@ -122,8 +122,10 @@ public final class Destinations {
             }
         }
         return unfit(group, node)
-                .or(() -> arriving.stream()
-                        .filter(name -> hasOwn(name, node.getId()))
+                .or(() -> Stream.concat(
+                                arriving.stream().filter(name -> hasOwn(name, node.getId())),
+                                group.names().stream()
+                                        .filter(name -> !arriving.isEmpty() && wouldStartOnOther(name, node.getId())))
                         .findFirst()
                         .map(name -> host + " has its own volume " + name
                                 + ", whose data may exist nowhere else: save what you need (muster volume backup"
@@ -131,6 +133,16 @@ public final class Destinations {
                                 + "), then run `muster volume rm " + name
                                 + "` there. To use that data instead: muster volume adopt " + name + " "
                                 + VolumeAdvice.reference(state, node.getId())));
+    }
+
+    /** Whether a volume that is lost, and is to start empty, would get the node's data of that name instead. */
+    private boolean wouldStartOnOther(String name, String nodeId) {
+        var volume = state.volumes().get(name);
+        return !forCopies
+                && volume != null
+                && CopyList.isGivenUp(state, volume)
+                && state.nodesWithVolume(name).contains(nodeId)
+                && !CopyList.isRetiring(state, name, nodeId);
     }
 
     /** An outdated copy that the node sets aside does not count. The node checks again itself. */

@@ -12,6 +12,7 @@ import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.VolumeGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,10 @@ record Replacement(NewOperations begun) {
                                     + (NodeEligibility.unreachable(state.node(away.getNodeId()))
                                             ? ", which is down"
                                             : ", which cannot use it")));
+            newest.withEarlierState().stream()
+                    .findFirst()
+                    .ifPresent(id -> begun.response.addWarnings("volume " + volume.getName()
+                            + " does not get its earlier state on " + NodeName.of(state, id) + ", which may be newer"));
         }
     }
 
@@ -91,8 +96,10 @@ record Replacement(NewOperations begun) {
             } else if (other == null
                     ? begun.isLost(arriving) || !state.nodesWithVolume(name).contains(to)
                     : CopyList.isGivenUp(state, other)) {
-                begun.response.addWarnings(
-                        "volume " + name + " is used by the same tasks and has no copy: it starts empty");
+                begun.response.addWarnings("volume " + name + " is used by the same tasks and has no copy: it starts "
+                        + (state.nodesWithVolume(name).contains(to)
+                                ? "with what " + NodeName.of(state, to) + " has under that name"
+                                : "empty"));
             }
         }
         for (var volumes : moving.values()) {

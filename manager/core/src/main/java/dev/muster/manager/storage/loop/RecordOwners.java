@@ -17,6 +17,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,12 +60,26 @@ final class RecordOwners {
             return;
         }
         var owned = SlotVolumes.owned(state, task);
-        owned.forEach(name -> claim(task, name));
+        if (!hasGoneOn(task, owned)) {
+            owned.forEach(name -> claim(task, name));
+        }
         if (runs(task)) {
             VolumeRecords.names(state.revision(task), task.getSlot())
                     .filter(name -> !owned.contains(name))
                     .forEach(name -> release(task, name));
         }
+    }
+
+    /** Whether a restore or a promotion has taken the slot off the task's lost node, and has given up its other volumes. */
+    private boolean hasGoneOn(Task task, List<String> owned) {
+        if (!NodeEligibility.unreachable(state.node(task.getNodeId()))) {
+            return false;
+        }
+        var owner = SlotVolumes.owner(state, task);
+        return owned.stream()
+                .flatMap(name -> owner.record(state, name).stream())
+                .anyMatch(volume ->
+                        VolumeRecords.hasHome(volume) && !volume.getHome().equals(task.getNodeId()));
     }
 
     /** A later task on the same node says the same, unless the service has changed. */
