@@ -122,9 +122,11 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
 
     private static Kind kind(ClusterState state, Task current, Optional<Task> last, Instant now) {
         var status = current.getStatus();
-        // A task that only replaces one of a lost node inherits its count.
+        // A task that only replaces one of a lost node inherits its count. That node may report the end much later.
         boolean failed = last.filter(
                         task -> task.getRevision() == current.getRevision() && ExitTexts.isFailure(state, task))
+                .filter(task -> task.getNodeId().equals(current.getNodeId())
+                        || !Timestamps.instant(task.getStatus().getAppliedAt()).isAfter(TaskTimes.created(current)))
                 .isPresent();
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
         if (current.getAwaitsNode() || status.getReason().getCode() == Reason.Code.WRONG_DATA) {
