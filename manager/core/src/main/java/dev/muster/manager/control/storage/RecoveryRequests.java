@@ -2,13 +2,16 @@ package dev.muster.manager.control.storage;
 
 import static dev.muster.manager.control.storage.NewOperations.refusal;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.NodeState;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -121,7 +124,34 @@ record RecoveryRequests(NewOperations begun) {
             to = begun.destination(volume, group, volumes, to);
         }
         restore(request, group, volumes, to);
+        if (to.equals(volume.getHome())
+                && VolumeState.of(begun.state, volume) instanceof VolumeState.Wrong(var check, var _)
+                && check == DataCheck.MISSING) {
+            begun.response.addWarnings(
+                    "if the disk of " + volume.getHomeName()
+                            + " is mounted later, it hides the restored data. To avoid that, move the volume to another node first");
+        }
+        warnOfUnrestored(request, group, volumes);
         new Replacement(begun).bringCompanions(group, volume, to);
+    }
+
+    /** The volumes of one task are backed up together, so their data belongs together. */
+    private void warnOfUnrestored(RestoreVolumeRequest request, VolumeGroup group, List<Volume> restored) {
+        var first = restored.getFirst();
+        var at = Timestamps.instant(
+                backup(request, first).orElse(VolumeBackup.getDefaultInstance()).getAt());
+        for (var other : group.records(begun.state)) {
+            boolean open = begun.isUnusable(other)
+                    || (!begun.isUnusable(first)
+                            && DataGenerations.time(other.getDiscardedBelow()).isBefore(at));
+            if (open && !restored.contains(other)) {
+                backup(request, other)
+                        .ifPresent(backup -> begun.response.addWarnings("volume " + other.getName()
+                                + " is used by the same tasks and is not restored. To restore it too: muster volume restore "
+                                + (request.hasAt() ? "--at " + StorageOperations.time(backup.getAt()) + " " : "")
+                                + other.getName()));
+            }
+        }
     }
 
     /** What the container sees in a volume is restored with it. Earlier versions made no backups of nested volumes. */

@@ -125,6 +125,7 @@ final class WaysOut {
                         volume.getHome(),
                         (check == DataCheck.UNREADABLE ? "repair" : "mount") + " the disk with its "
                                 + (check == DataCheck.OLDER ? "newest " : "") + "data on " + home
+                                + (check == DataCheck.OLDER ? ", or unmount one that hides it" : "")
                                 + ", and its tasks start by themselves");
             }
             if (check == DataCheck.MISSING && list.getCut()) {
@@ -254,7 +255,7 @@ final class WaysOut {
         var named = new HashSet<String>();
         for (var copy : newest.allAway()) {
             var id = copy.getNodeId();
-            if (named.add(id)) {
+            if (!id.equals(volume.getHome()) && named.add(id)) {
                 repair(
                         id,
                         (NodeEligibility.unreachable(state.node(id)) ? "start " : "mount or repair the disk of ")
@@ -270,7 +271,9 @@ final class WaysOut {
                 adopt(id, condition + "use its earlier state on " + host(id));
                 return;
             }
-            repair(id, "start " + host(id) + ", which has an earlier state of it");
+            if (ways.stream().noneMatch(way -> way.nodeId().equals(id))) {
+                repair(id, "start " + host(id) + ", which has an earlier state of it");
+            }
         }
     }
 
