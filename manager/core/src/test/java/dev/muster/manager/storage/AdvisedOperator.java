@@ -13,6 +13,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -81,6 +82,15 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
             disks.hosts.forEach(host -> disks.compared.addAll(host.disk.copies.values()));
             disks.unordered.addAll(disks.compared);
         }
+        // Nothing tells him of a former home's data while that disk is not mounted.
+        disks.hosts.stream()
+                .filter(host -> host.unmounted != null
+                        && !host.node.equals(disks.record().getHome()))
+                .map(host -> host.unmounted.copies.get(Place.of(SimulatedDisks.VOLUME)))
+                .forEach(copy -> {
+                    disks.compared.add(copy);
+                    disks.unordered.add(copy);
+                });
         for (var way = WAY.matcher(text); way.find(); ) {
             if (way.group("repair") != null ? repair(way) : commands && command(way)) {
                 journal.add("    followed: " + way.group());

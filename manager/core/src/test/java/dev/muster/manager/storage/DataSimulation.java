@@ -225,7 +225,11 @@ final class DataSimulation {
 
     private void delete() {
         var home = shop.database().filter(_ -> shop.isQuiet()).flatMap(task -> disks.host(task.getNodeId()));
-        if (home.isEmpty()) {
+        // Tasks rightly wait for a host that is down and has a volume of that name too.
+        if (home.isEmpty()
+                || disks.hosts.stream()
+                        .anyMatch(host -> !host.isUp()
+                                && host.disk.look(SimulatedDisks.LOGS).hasVersion())) {
             return;
         }
         shop.removeStack();

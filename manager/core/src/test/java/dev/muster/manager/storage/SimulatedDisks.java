@@ -91,7 +91,7 @@ final class SimulatedDisks {
     /** Copies whose generations do not show that they are newer: a clone's, and those of a node that restored managers have overtaken. */
     final Set<Copy> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The advice has told the user to compare these copies, and this one chooses blindly. */
+    /** The user had to compare these copies himself, or could not know of them. */
     final Set<Copy> compared = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ClusterState restored = ClusterState.EMPTY;

@@ -1,0 +1,162 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.storage.SimulatedDisks.LOGS;
+import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.Availability;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What a restore means for the data that it replaces, and for the other volumes of the task. */
+class RestoresTest extends DiskScenario {
+    private static final Map<String, String> YEARLY = Map.of("muster.backup", "@yearly");
+
+    private static ServiceSpec.Builder backedUp() {
+        return mounting(Specs.replicated("db", 1), VOLUME, YEARLY);
+    }
+
+    private static RestoreVolumeRequest.Builder byName() {
+        return RestoreVolumeRequest.newBuilder().setName(VOLUME);
+    }
+
+    /** Returns the warnings. */
+    private List<String> restore(RestoreVolumeRequest.Builder request) {
+        var response = cluster.calls.restore(request.build());
+        disks.announce(response, new BitSet());
+        pass(60);
+        return response.getWarningsList();
+    }
+
+    private SimulatedHost home() {
+        return disks.host(disks.record().getHome()).orElseThrow();
+    }
+
+    @Test
+    void theDataThatAUserHasReplacedIsNotAdvisedWhenTheNewHomeIsLost() {
+        var first = deploy(backedUp());
+        backUp();
+        simulation.always(() -> disks.targetAway = !disks.record().getHome().equals(first.node));
+        restore(byName().setNode(cluster.other(first.node)));
+
+        home().disconnect();
+
+        assertThat(advice().ways())
+                .map(VolumeAdvice.Way::action)
+                .containsExactly(VolumeAdvice.Action.REPAIR, VolumeAdvice.Action.RESTORE);
+    }
+
+    @Test
+    void aReturnToAnEarlierBackupBecomesTheNewestBackup() {
+        var home = deploy(backedUp());
+        backUp();
+        var good = Timestamps.of(simulation.now());
+        pass(10);
+        int mistake = home.disk.copies.get(Place.of(VOLUME)).writes().length() - 1;
+        backUp();
+
+        restore(byName().setAt(good));
+
+        assertThat(disks.backups).hasSize(3);
+        assertThat(disks.backups.lastEntry().getValue().writes().get(mistake)).isFalse();
+    }
+
+    @Test
+    void aLostVolumeThatIsToStartEmptyDoesNotGetWhatAFormerHomeHas() {
+        var first = deploy(mounting(backedUp(), LOGS, Map.of()));
+        backUp();
+        first.disconnect();
+        restore(RestoreVolumeRequest.newBuilder().setMissing(true));
+        first.connect();
+        backUp();
+        home().disconnect();
+
+        assertThatThrownBy(() -> restore(byName().setNode(first.node)))
+                .hasMessageContaining(first.node + " has its own volume shop_logs");
+        assertThat(restore(byName())).anyMatch(text -> text.endsWith("it starts empty"));
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(home().node).isNotEqualTo(first.node);
+    }
+
+    @Test
+    void aVolumeThatIsGivenUpDoesNotBindItsTaskAgain() {
+        var first = deploy(mounting(backedUp(), LOGS, Map.of()));
+        backUp();
+        backUp(LOGS);
+        first.disconnect();
+        restore(byName());
+        simulation.availability(home().node, Availability.AVAILABILITY_PAUSE);
+
+        cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName(LOGS).build());
+        pass(10);
+
+        assertThat(cluster.state().volumes()).containsOnlyKeys(VOLUME);
+    }
+
+    @Test
+    void theLateReportOfALostHomeIsNoFurtherRestart() {
+        var first = deploy(backedUp());
+        backUp();
+        for (int boots = 0; boots < 4; boots++) {
+            first.boot(first.disk);
+            pass(45);
+        }
+        first.disconnect();
+        disks.announce(cluster.calls.restore(byName().build()), new BitSet());
+        pass(20);
+
+        first.boot(first.disk);
+        pass(1);
+
+        assertThat(problems(HealthProblem.Topic.SERVICE)).isEmpty();
+    }
+
+    @Test
+    void aRestoreNamesTheOtherVolumeOfTheTaskUntilThatIsRestoredToo() {
+        deploy(mounting(backedUp(), LOGS, YEARLY));
+        backUp();
+        backUp(LOGS);
+
+        assertThat(restore(byName())).anyMatch(text -> text.endsWith("too: muster volume restore shop_logs"));
+        assertThat(restore(byName().setName(LOGS))).noneMatch(text -> text.contains("is not restored"));
+    }
+
+    @Test
+    void aRestoreOntoAHomeWithoutItsDiskSaysThatTheDiskWouldHideIt() {
+        var home = deploy(backedUp());
+        backUp();
+        faults.toggleMount(home);
+
+        assertThat(restore(byName())).anyMatch(text -> text.contains("is mounted later, it hides"));
+        home.repair();
+        assertThat(advice().ways().getFirst().text()).contains("or unmount one that hides it");
+    }
+
+    @Test
+    void theBackupOfADeletedVolumeDoesNotProtectANewOne() {
+        var home = deploy(database("10s"));
+        backUp();
+
+        makeAnew(home);
+
+        assertThat(StorageOperations.lastBackup(disks.record())).isEmpty();
+        assertThat(BackupStatus.of(cluster.state(), simulation.now()).getVolumesList())
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row.hasOutsideAt()).isFalse();
+                    assertThat(row.getNotesList()).anyMatch(text -> text.startsWith("only its earlier data"));
+                });
+    }
+}
