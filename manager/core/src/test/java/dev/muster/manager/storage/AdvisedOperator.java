@@ -14,8 +14,10 @@ import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,19 +80,7 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
             journal.add("    followed: join a host with its disk");
             return true;
         }
-        if (text.contains("compare its files")) {
-            disks.hosts.forEach(host -> disks.compared.addAll(host.disk.copies.values()));
-            disks.unordered.addAll(disks.compared);
-        }
-        // Nothing tells him of a former home's data while that disk is not mounted.
-        disks.hosts.stream()
-                .filter(host -> host.unmounted != null
-                        && !host.node.equals(disks.record().getHome()))
-                .map(host -> host.unmounted.copies.get(Place.of(SimulatedDisks.VOLUME)))
-                .forEach(copy -> {
-                    disks.compared.add(copy);
-                    disks.unordered.add(copy);
-                });
+        overlook(text);
         for (var way = WAY.matcher(text); way.find(); ) {
             if (way.group("repair") != null ? repair(way) : commands && command(way)) {
                 journal.add("    followed: " + way.group());
@@ -98,6 +88,29 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
             }
         }
         return false;
+    }
+
+    /** Notes the data that no advice can rank. */
+    private void overlook(String advice) {
+        var record = disks.record();
+        for (var host : disks.hosts) {
+            var unranked = new ArrayList<SimulatedDisk.Copy>();
+            if (advice.contains("compare its files")) {
+                // He chooses blindly.
+                unranked.addAll(host.disk.copies.values());
+            }
+            if (host.unmounted != null && !host.node.equals(record.getHome())) {
+                // Nothing tells of a former home's volume while its disk is not mounted.
+                unranked.add(host.unmounted.copies.get(Place.of(SimulatedDisks.VOLUME)));
+            }
+            // Restored managers cannot date another volume of that name which was never copied.
+            Optional.ofNullable(host.disk.copies.get(Place.of(SimulatedDisks.VOLUME)))
+                    .filter(copy -> copy.generation() == 0
+                            && !copy.id().equals(record.getVersion().getId()))
+                    .ifPresent(unranked::add);
+            disks.compared.addAll(unranked);
+            disks.unordered.addAll(unranked);
+        }
     }
 
     /** Whether a host of that name could be started, or its disk mounted, repaired or tidied. */

@@ -11,6 +11,7 @@ import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
@@ -183,6 +184,23 @@ class FirstAdviceTest extends DiskScenario {
 
         assertThat(standby()).isSameAs(standby);
         assertThat(standby.disk.copies).containsValue(later);
+    }
+
+    @Test
+    void aSecondVolumeIsNotPromotedAlongWhileItsNewestCopyIsAway() {
+        var first = deploy(mounting(database("10s"), LOGS, Map.of()));
+        backUp(LOGS);
+        var second = moveTo(cluster.other(first.node, standby().node));
+        var third = standby();
+        second.disk.readOnly = true;
+        second.report();
+        moveTo(third.node);
+        assertThat(standby()).isSameAs(first);
+        third.disconnect();
+
+        var response = cluster.calls.promote(promotion().build());
+
+        assertThat(StorageOperations.names(response.getOperations(0))).containsExactly(VOLUME);
     }
 
     @Test

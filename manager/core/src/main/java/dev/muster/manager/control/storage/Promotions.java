@@ -23,7 +23,8 @@ record Promotions(NewOperations begun) {
         var volume = begun.finder.recorded(request.getName());
         var replacement = new Replacement(begun);
         replacement.requireNotRejoined(volume, request.getForce(), "--force");
-        var to = chosen(request, volume).standbyNode();
+        var named = chosen(request, volume);
+        var to = named.standbyNode();
         boolean homeWorks = VolumeRecords.hasHome(volume) && !begun.isUnusable(volume);
         if (to.isEmpty()) {
             throw refusal(volume, withoutCopy(request, volume, homeWorks));
@@ -35,9 +36,7 @@ record Promotions(NewOperations begun) {
                         other.getHome().equals(volume.getHome()) && begun.isUnusable(other) == begun.isUnusable(volume))
                 .map(other -> chosen(request, other))
                 .filter(other -> other.standbyNode().equals(to))
-                // Another volume whose data may come back needs its own decision.
-                .filter(other -> other.volume().getId().equals(volume.getId())
-                        || (!other.isBetterElsewhere() && (request.getForce() || !mayHaveNewer(other))))
+                .filter(other -> other.volume().getId().equals(volume.getId()) || comesAlong(request, other, named))
                 .toList();
         if (!request.getForce()) {
             copies.forEach(copy -> requireNewest(request, copy, group));
@@ -55,6 +54,13 @@ record Promotions(NewOperations begun) {
         }
         begin(group, copies, to);
         replacement.bringCompanions(group, volume, to);
+    }
+
+    /** Another volume needs its own decision if newer data may come back which the user has not given up with the named one. */
+    private boolean comesAlong(PromoteVolumeRequest request, NewestCopy other, NewestCopy named) {
+        return !other.isBetterElsewhere()
+                && (other.away().isEmpty() || named.away().isPresent())
+                && (request.getForce() || !mayHaveNewer(other));
     }
 
     /** A time names one of the old copies. */
