@@ -16,6 +16,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.WorkVolume;
+import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
@@ -201,6 +202,20 @@ class FirstAdviceTest extends DiskScenario {
         var response = cluster.calls.promote(promotion().build());
 
         assertThat(StorageOperations.names(response.getOperations(0))).containsExactly(VOLUME);
+    }
+
+    @Test
+    void anAdoptionOfAnEarlierStateLeavesTheCopiesBeforeItInUse() {
+        var first = deploy(withoutCopies());
+        var second = moveTo(cluster.other(first.node));
+        faults.copy(second, false);
+        pass(30);
+        faults.lose(second);
+        assertRunsAfterAdvice(1);
+
+        disks.host(disks.record().getHome()).orElseThrow().disconnect();
+
+        assertThat(NewestCopy.of(cluster.state(), disks.record()).standbyNode()).isEqualTo(first.node);
     }
 
     @Test

@@ -201,6 +201,8 @@ final class SimulatedHost {
     /** The node's check before a start. A database that cannot write does not come up either. */
     boolean mayStart(Task task) {
         var state = simulation.state();
+        // A cut list has the volumes that were checked.
+        used.addAll(SlotVolumes.expected(state, task).keySet());
         return (!disk.readOnly
                         || TaskStates.extra(task)
                         || SlotVolumes.owned(state, task).isEmpty())

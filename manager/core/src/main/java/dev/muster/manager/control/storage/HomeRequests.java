@@ -144,7 +144,7 @@ record HomeRequests(NewOperations begun) {
         }
         var next = volume.toBuilder();
         if (!isSameData(volume, nodeId)) {
-            CopyList.markReplaced(next);
+            CopyList.markReplaced(next, found(volume, nodeId).getVersion());
             begun.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
                     + ", and loses what that lacks" + keptCopies(volume));
         }

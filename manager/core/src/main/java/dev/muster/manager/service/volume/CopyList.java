@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -280,14 +281,16 @@ public final class CopyList {
         }
     }
 
-    /** The volume no longer has the data of its copies. They are kept for a day, and never overwritten. */
-    public static void markReplaced(Volume.Builder volume) {
-        setOld(
-                volume,
-                old(volume).stream()
-                        .map(copy -> copy.toBuilder().setReplaced(true).build()));
+    /** The volume goes on with this data. Copies that may have more are kept for a day, and never overwritten. */
+    public static void markReplaced(Volume.Builder volume, DataVersion data) {
+        UnaryOperator<StandbyCopy> marked = copy -> copy.getVersion().getId().equals(data.getId())
+                        && copy.getVersion().getGeneration() > 0
+                        && copy.getVersion().getGeneration() < data.getGeneration()
+                ? copy
+                : copy.toBuilder().setReplaced(true).build();
+        setOld(volume, old(volume).stream().map(marked));
         if (volume.hasStandby()) {
-            volume.getStandbyBuilder().setReplaced(true);
+            volume.setStandby(marked.apply(volume.getStandby()));
         }
     }
 

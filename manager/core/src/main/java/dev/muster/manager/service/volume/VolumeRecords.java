@@ -1,6 +1,7 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.DataCheck;
+import dev.muster.api.DataVersion;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -88,7 +89,7 @@ public final class VolumeRecords {
 
     /** The record after a user has deleted its data, or has given it up. */
     public static Volume.Builder deleted(Volume.Builder volume) {
-        CopyList.markReplaced(volume);
+        CopyList.markReplaced(volume, DataVersion.getDefaultInstance());
         return volume.clearHome()
                 .clearVersion()
                 .clearOwners()
