@@ -127,12 +127,22 @@ public final class Destinations {
                                 group.names().stream()
                                         .filter(name -> !arriving.isEmpty() && wouldStartOnOther(name, node.getId())))
                         .findFirst()
-                        .map(name -> host + " has its own volume " + name
-                                + ", whose data may exist nowhere else: save what you need (muster volume backup"
-                                + " --node " + VolumeAdvice.reference(state, node.getId()) + " " + name
-                                + "), then run `muster volume rm " + name
-                                + "` there. To use that data instead: muster volume adopt " + name + " "
-                                + VolumeAdvice.reference(state, node.getId())));
+                        .map(name -> inTheWay(name, node.getId())));
+    }
+
+    private String inTheWay(String name, String nodeId) {
+        var reference = VolumeAdvice.reference(state, nodeId);
+        var held = state.tasksByNode(nodeId).values().stream()
+                .filter(task -> VolumeRecords.names(state.revision(task), task.getSlot())
+                        .anyMatch(name::equals))
+                .findFirst()
+                .map(task -> " (ended tasks hold it until `muster service scale " + task.getServiceName()
+                        + "=0`; scale it up again afterwards)");
+        return NodeName.of(state, nodeId) + " has its own volume " + name
+                + ", whose data may exist nowhere else: save what you need (muster volume backup --node " + reference
+                + " " + name
+                + "), then run `muster volume rm " + name + "` there" + held.orElse("")
+                + ". To use that data instead: muster volume adopt " + name + " " + reference;
     }
 
     /** Whether a volume that is lost, and is to start empty, would get the node's data of that name instead. */
