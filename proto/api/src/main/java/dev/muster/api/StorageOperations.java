@@ -17,6 +17,7 @@ public final class StorageOperations {
         return volume.getBackupsList().reversed().stream()
                 .filter(backup -> id.isEmpty()
                         || List.of(id, "").contains(backup.getVersion().getId()))
+                .filter(backup -> !backup.getDiscarded())
                 .findFirst();
     }
 
@@ -69,7 +70,11 @@ public final class StorageOperations {
             case SWITCHING -> "switching to the copy";
             case STARTING -> "starting the tasks";
             case DONE ->
-                "done" + (operation.hasDataAt() ? ", with the data of " + time.apply(operation.getDataAt()) : "")
+                "done"
+                        + (operation.hasDataAt()
+                                ? ", with the data of " + time.apply(operation.getDataAt())
+                                        + (operation.getVolumesCount() > 1 ? " or later" : "")
+                                : "")
                         + (operation.getWarning().isEmpty() ? "" : ", but " + operation.getWarning());
             case FAILED -> "failed: " + operation.getError();
             case UNRECOGNIZED -> "unknown";

@@ -193,7 +193,8 @@ public final class BackupWorks {
         for (var volume : work.getVolumesList()) {
             var series = all.stream()
                     .filter(one -> one.series().equals(volume.getSeries())
-                            && !volume.getReplacedList().contains(one.dataId()))
+                            && !volume.getReplacedList().contains(one.dataId())
+                            && !volume.getReplacedList().contains(one.id()))
                     .toList();
             var snapshot = Restic.newest(series, notAfter, "volume " + volume.getSeries());
             long bytes = restic.bytes(snapshot);

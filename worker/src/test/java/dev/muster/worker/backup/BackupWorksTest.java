@@ -317,11 +317,15 @@ class BackupWorksTest {
         lab.volumes.remove("db", false);
         lab.write("db", "empty");
         lab.now = START.plusSeconds(60);
-        var replaced = lab.backup(volume("db")).getVersionsOrThrow("db");
+        var replaced = lab.backup(volume("db"));
 
-        lab.fetch(volume("db").addReplaced(replaced.getId()), Optional.empty());
+        for (var id : List.of(
+                replaced.getVersionsOrThrow("db").getId(),
+                replaced.getBackupsOrThrow("db").getSnapshot())) {
+            lab.fetch(volume("db").addReplaced(id), Optional.empty());
 
-        assertThat(fetched("db")).hasContent("one");
+            assertThat(fetched("db")).hasContent("one");
+        }
     }
 
     @Test

@@ -184,14 +184,24 @@ record OperationResult(
             // The record may not list the backup, nor the earlier ones.
             volume.clearSkipped().clearDivergence();
         }
-        boolean discards = operation.getType() != StorageOperation.Type.MOVE
-                && (!operation.getHomeLost() || operation.hasNotAfter());
-        if (discards && NewestCopy.of(state, before).backup().isPresent()) {
-            // The newest backup and the data that is set aside have what the user wanted to get rid of.
-            owed(volume.setDiscardedBelow(order.getGeneration()), Timestamps.of(changes.at()));
+        if (operation.getType() != StorageOperation.Type.MOVE
+                && (!operation.getHomeLost() || operation.hasNotAfter())
+                && NewestCopy.of(state, before).backup().isPresent()) {
+            discard(volume, order);
         }
         if (DataGenerations.isFromLaterState(before, before.getVersion())) {
             DataGenerations.confirm(volume, before.getVersion());
+        }
+    }
+
+    /** The later backups and the data that is set aside have what the user wanted to get rid of. */
+    private void discard(Volume.Builder volume, WorkVolume order) {
+        owed(volume.setDiscardedBelow(order.getGeneration()), Timestamps.of(changes.at()));
+        long until = operation.getNotAfter().getSeconds();
+        if (operation.hasNotAfter()
+                && volume.getBackupsList().stream().anyMatch(one -> one.getAt().getSeconds() <= until)) {
+            volume.getBackupsBuilderList()
+                    .forEach(one -> one.setDiscarded(one.getAt().getSeconds() > until));
         }
     }
 

@@ -85,7 +85,8 @@ class RestoresTest extends DiskScenario {
         home().disconnect();
 
         assertThatThrownBy(() -> restore(byName().setNode(first.node)))
-                .hasMessageContaining(first.node + " has its own volume shop_logs");
+                .hasMessageContaining(first.node + " has its own volume shop_logs")
+                .hasMessageContaining("muster service scale db=0");
         assertThat(restore(byName())).anyMatch(text -> text.endsWith("it starts empty"));
         assertThat(cluster.task("db").getNodeId()).isEqualTo(home().node).isNotEqualTo(first.node);
     }
@@ -124,13 +125,32 @@ class RestoresTest extends DiskScenario {
     }
 
     @Test
-    void aRestoreNamesTheOtherVolumeOfTheTaskUntilThatIsRestoredToo() {
+    void aRestoreNamesTheOtherVolumeOfTheTask() {
         deploy(mounting(backedUp(), LOGS, YEARLY));
         backUp();
         backUp(LOGS);
 
         assertThat(restore(byName())).anyMatch(text -> text.endsWith("too: muster volume restore shop_logs"));
-        assertThat(restore(byName().setName(LOGS))).noneMatch(text -> text.contains("is not restored"));
+    }
+
+    @Test
+    void theBackupThatAUserHasGoneBackFromIsPassedOverAlthoughNoLaterOneSucceeds() {
+        var first = deploy(backedUp());
+        backUp();
+        var good = Timestamps.of(simulation.now());
+        pass(10);
+        int mistake = first.disk.copies.get(Place.of(VOLUME)).writes().length() - 1;
+        backUp();
+        simulation.always(
+                () -> disks.targetAway = first.isUp() && disks.record().getGeneration() > 1);
+        restore(byName().setAt(good));
+        first.disconnect();
+
+        restore(RestoreVolumeRequest.newBuilder().setMissing(true));
+
+        assertThat(home()).isNotSameAs(first);
+        assertThat(home().disk.copies.get(Place.of(VOLUME)).writes().get(mistake))
+                .isFalse();
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One work on a simulated disk, with the checks of the worker's {@code Sender}, {@code Receiver} and {@code Installer}. */
 final class SimulatedWork {
@@ -124,7 +125,9 @@ final class SimulatedWork {
 
     private void fetch(WorkVolume volume) {
         requireWritable(host);
-        var newest = disks.backups.floorEntry(
+        var backups = new TreeMap<>(disks.backups);
+        backups.keySet().removeIf(at -> volume.getReplacedList().contains(at.toString()));
+        var newest = backups.floorEntry(
                 work.getFetch().hasNotAfter()
                         ? Timestamps.instant(work.getFetch().getNotAfter())
                         : now);

@@ -7,11 +7,9 @@ import dev.muster.api.NodeState;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
-import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -24,7 +22,6 @@ import dev.muster.manager.storage.VolumeGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +87,7 @@ record RecoveryRequests(NewOperations begun) {
                 .getVolumesBuilder(0)
                 .setSeries(source.getId())
                 .clearReplaced()
-                .addAllReplaced(request.hasAt() ? Set.of() : NewestCopy.replacedIds(source));
+                .addAllReplaced(request.hasAt() ? List.of() : NewestCopy.passedOver(source));
         begun.begin(operation, List.of(volume));
         CopyGap.nested(begun.finder.group(source), source.getName())
                 .forEach(name -> begun.response.addWarnings("volume " + name + " is mounted inside " + source.getName()
@@ -137,20 +134,13 @@ record RecoveryRequests(NewOperations begun) {
 
     /** The volumes of one task are backed up together, so their data belongs together. */
     private void warnOfUnrestored(RestoreVolumeRequest request, VolumeGroup group, List<Volume> restored) {
-        var first = restored.getFirst();
-        var at = Timestamps.instant(
-                backup(request, first).orElse(VolumeBackup.getDefaultInstance()).getAt());
         for (var other : group.records(begun.state)) {
-            boolean open = begun.isUnusable(other)
-                    || (!begun.isUnusable(first)
-                            && DataGenerations.time(other.getDiscardedBelow()).isBefore(at));
-            if (open && !restored.contains(other)) {
-                backup(request, other)
-                        .ifPresent(backup -> begun.response.addWarnings("volume " + other.getName()
-                                + " is used by the same tasks and is not restored. To restore it too: muster volume restore "
-                                + (request.hasAt() ? "--at " + StorageOperations.time(backup.getAt()) + " " : "")
-                                + other.getName()));
-            }
+            backup(request, other)
+                    .filter(_ -> !restored.contains(other))
+                    .ifPresent(backup -> begun.response.addWarnings("volume " + other.getName()
+                            + " is used by the same tasks. Unless you have done so, restore it too: muster volume restore "
+                            + (request.hasAt() ? "--at " + StorageOperations.time(backup.getAt()) + " " : "")
+                            + other.getName()));
         }
     }
 
@@ -278,7 +268,7 @@ record RecoveryRequests(NewOperations begun) {
             return operation.setNotAfter(request.getAt());
         }
         for (int i = 0; i < volumes.size(); i++) {
-            operation.getVolumesBuilder(i).addAllReplaced(NewestCopy.replacedIds(volumes.get(i)));
+            operation.getVolumesBuilder(i).addAllReplaced(NewestCopy.passedOver(volumes.get(i)));
         }
         return operation;
     }

@@ -58,16 +58,24 @@ public record NewestCopy(
                                 compare(one.getVersion(), one.getAt(), other.getVersion(), other.getAt())));
     }
 
-    /** The listed backups without those of {@link #replacedIds}, oldest first. */
+    /** The listed backups without those of {@link #passedOver}, oldest first. */
     public static List<VolumeBackup> backups(Volume volume) {
         var replaced = replacedIds(volume);
         return volume.getBackupsList().stream()
-                .filter(backup -> !replaced.contains(backup.getVersion().getId()))
+                .filter(backup -> !backup.getDiscarded()
+                        && !replaced.contains(backup.getVersion().getId()))
+                .toList();
+    }
+
+    /** What a restore without a time leaves out: the ids of other data, and of the backups that a user has gone back from. */
+    public static List<String> passedOver(Volume volume) {
+        var discarded = volume.getBackupsList().stream().filter(VolumeBackup::getDiscarded);
+        return Stream.concat(replacedIds(volume).stream(), discarded.map(VolumeBackup::getSnapshot))
                 .toList();
     }
 
     /** The ids of the other data that the volume has had. Their backups count only if the present data has none. */
-    public static Set<String> replacedIds(Volume volume) {
+    private static Set<String> replacedIds(Volume volume) {
         var ids = new TreeSet<String>();
         volume.getBackupsList().forEach(backup -> ids.add(backup.getVersion().getId()));
         var present = volume.getVersion().getId();
