@@ -12,12 +12,11 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.SimulatedDisk.Place;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -92,25 +91,29 @@ record AdvisedOperator(StorageCluster cluster, SimulatedDisks disks, List<String
 
     /** Notes the data that no advice can rank. */
     private void overlook(String advice) {
-        var record = disks.record();
         for (var host : disks.hosts) {
-            var unranked = new ArrayList<SimulatedDisk.Copy>();
-            if (advice.contains("compare its files")) {
-                // He chooses blindly.
-                unranked.addAll(host.disk.copies.values());
+            for (var disk : List.of(host.disk, Objects.requireNonNullElse(host.unmounted, host.disk))) {
+                disk.copies.forEach((place, copy) -> {
+                    // He compares nothing, and chooses blindly.
+                    if (advice.contains("compare its files") || isUnknown(host, disk, place, copy)) {
+                        disks.compared.add(copy);
+                        disks.unordered.add(copy);
+                    }
+                });
             }
-            if (host.unmounted != null && !host.node.equals(record.getHome())) {
-                // Nothing tells of a former home's volume while its disk is not mounted.
-                unranked.add(host.unmounted.copies.get(Place.of(SimulatedDisks.VOLUME)));
-            }
-            // Restored managers cannot date another volume of that name which was never copied.
-            Optional.ofNullable(host.disk.copies.get(Place.of(SimulatedDisks.VOLUME)))
-                    .filter(copy -> copy.generation() == 0
-                            && !copy.id().equals(record.getVersion().getId()))
-                    .ifPresent(unranked::add);
-            disks.compared.addAll(unranked);
-            disks.unordered.addAll(unranked);
         }
+    }
+
+    /** The record does not name the host, which does not report the copy; or it is other data that was never copied. */
+    private boolean isUnknown(SimulatedHost host, SimulatedDisk disk, Place place, SimulatedDisk.Copy copy) {
+        var volume = cluster.state().volumes().getOrDefault(place.volume(), Volume.getDefaultInstance());
+        boolean named = host.node.equals(volume.getHome())
+                || CopyList.recorded(cluster.state(), volume).stream()
+                        .anyMatch(one -> one.getNodeId().equals(host.node));
+        boolean reported = disk.equals(host.disk) && !(host.cut && copy.generation() == 0);
+        return (!named && !reported)
+                || (copy.generation() == 0
+                        && !copy.id().equals(volume.getVersion().getId()));
     }
 
     /** Whether a host of that name could be started, or its disk mounted, repaired or tidied. */

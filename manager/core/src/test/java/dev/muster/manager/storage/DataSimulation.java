@@ -238,6 +238,10 @@ final class DataSimulation {
             home.get().disk.remove(volume);
             disks.promised(volume).clear();
         }
+        // A former standby node may still have to delete its copy.
+        disks.hosts.stream()
+                .filter(SimulatedHost::needsRepair)
+                .forEach(host -> host.disk.copies.values().forEach(disks::revived));
         home.get().report();
         journal.add(simulation.now() + " deleted on " + home.get().node);
         pass(random.nextInt(3) * 5);

@@ -219,6 +219,23 @@ class FirstAdviceTest extends DiskScenario {
     }
 
     @Test
+    void aFormerHomeThatIsDownComesBeforeWhatTheFirstMoveHasLeft() {
+        var first = deploy(withoutCopies());
+        var second = moveTo(cluster.other(first.node));
+        second.disk.readOnly = true;
+        second.report();
+        var third = moveTo(cluster.other(first.node, second.node));
+        second.disconnect();
+        simulation.replace(disks.record().toBuilder().clearOldCopy().build());
+
+        faults.lose(third);
+
+        assertThat(advice().ways())
+                .map(VolumeAdvice.Way::text)
+                .contains("start " + second.node + ", which has an earlier state of it");
+    }
+
+    @Test
     void volumesThatAreApartMeetOnTheDiskThatTakesWrites() {
         var home = deploy(mounting(database("10s"), LOGS, Map.of("muster.backup", "@yearly")));
         var standby = standby();

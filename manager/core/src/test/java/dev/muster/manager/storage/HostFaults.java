@@ -72,8 +72,6 @@ final class HostFaults {
 
     void oldDisk(SimulatedHost host) {
         host.unmounted = null;
-        // A real node has a directory for each operation.
-        host.snapshot.copies.keySet().removeIf(place -> place.directory().equals(SimulatedDisk.Place.INCOMING));
         host.snapshot.copies.values().forEach(disks::revived);
         host.boot(host.snapshot.snapshot());
     }

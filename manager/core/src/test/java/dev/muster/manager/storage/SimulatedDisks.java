@@ -156,14 +156,14 @@ final class SimulatedDisks {
 
     /** The first advice may lose nothing of which there is a copy, whatever it announces. */
     void advised(Supplier<StorageResponse> command) {
-        var before = record();
+        var before = cluster.state().volumes().values();
         var response = command.get();
         // An outdated volume on which a task has run has writes of its own, so no advice keeps all.
-        copy(before.getHome(), Place.of(VOLUME))
-                .filter(home -> DataCheck.of(before.getVersion(), home.version()) == DataCheck.OLDER)
-                .ifPresent(home -> promised(VOLUME)
+        before.forEach(volume -> copy(volume.getHome(), Place.of(volume.getName()))
+                .filter(home -> DataCheck.of(volume.getVersion(), home.version()) == DataCheck.OLDER)
+                .ifPresent(home -> promised(volume.getName())
                         .andNot(without(
-                                home.writes(), existing(_ -> true, _ -> true, (_, copy) -> !copy.equals(home)))));
+                                home.writes(), existing(_ -> true, _ -> true, (_, copy) -> !copy.equals(home))))));
         advised = known(
                 true,
                 (place, copy) ->

@@ -106,6 +106,10 @@ final class SimulatedHost {
     }
 
     void boot(SimulatedDisk with) {
+        if (!with.equals(this.disk)) {
+            // A real node has a directory for each operation, so it never installs what an earlier one has left.
+            with.copies.keySet().removeIf(place -> place.directory().equals(SimulatedDisk.Place.INCOMING));
+        }
         containers.clear();
         used.clear();
         results.clear();

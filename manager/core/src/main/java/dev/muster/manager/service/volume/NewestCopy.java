@@ -147,10 +147,13 @@ public record NewestCopy(
                 .getGeneration();
         long least = DataCheck.of(volume.getVersion(), home) == DataCheck.OLDER
                 ? Math.max(copied, home.getGeneration() + 1)
-                : copied;
-        if (id.isEmpty()
-                || !VolumeRecords.isSingle(volume)
-                || (copied == 0 && (standby.isPresent() || backup.isPresent()))) {
+                : Math.max(copied, standby.isPresent() ? 1 : 0);
+        // Copies that an earlier version has made have no generation, however new they are.
+        boolean undated = copied == 0
+                && (backup.isPresent()
+                        || standby.filter(CopyList.recorded(state, volume)::contains)
+                                .isPresent());
+        if (id.isEmpty() || !VolumeRecords.isSingle(volume) || undated) {
             return List.of();
         }
         return state.volumeIndex().reportedAs(name).values().stream()
