@@ -115,7 +115,7 @@ public final class Destinations {
         if (!forCopies
                 && !arriving.isEmpty()
                 && Stream.concat(arriving.stream(), group.names().stream())
-                        .noneMatch(state.volumeIndex().reportedBy(node.getId())::containsKey)) {
+                        .noneMatch(state.volumeIndex().reportedBy(node.getId()).keySet()::contains)) {
             var missing = VolumeRecords.missingOn(state, node.getId());
             if (missing.isPresent()) {
                 return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");
