@@ -50,6 +50,7 @@ public final class FakeRuntime implements ContainerRuntime {
     private final Map<String, Container> containers;
     private final Map<String, RuntimeFailure> failures = new TreeMap<>();
     private final Set<String> lasting = ConcurrentHashMap.newKeySet();
+    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
     private final List<String> calls = new ArrayList<>();
     private final List<FakeCommand> begunCommands = new ArrayList<>();
     private Commands commands = (id, plan) -> FakeProgram.run(plan);
@@ -279,8 +280,25 @@ public final class FakeRuntime implements ContainerRuntime {
 
     @Override
     public List<ContainerSummary> list() {
-        return locked(
+        var all = locked(
                 () -> containers.values().stream().map(FakeRuntime::summary).toList());
+        return all.stream()
+                .map(one -> !unanswered.remove(one.id())
+                        ? one
+                        : new ContainerSummary(
+                                one.id(),
+                                one.labels(),
+                                one.imageName(),
+                                one.createdAt(),
+                                ContainerSummary.Phase.RUNNING,
+                                0,
+                                Optional.empty()))
+                .toList();
+    }
+
+    /** The next list shows the container as running, as containerd does if its shim does not answer in time. */
+    public void leaveUnanswered(String containerId) {
+        unanswered.add(containerId);
     }
 
     @Override

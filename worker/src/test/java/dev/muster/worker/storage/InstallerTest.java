@@ -95,6 +95,16 @@ class InstallerTest {
     }
 
     @Test
+    void anInstallationWaitsUntilTheRuntimeShowsTheEndOfAStoppedTask() throws Exception {
+        node.tasks.runtime.failAll("delete", new RuntimeFailure(RuntimeFailure.Kind.TIMEOUT, "busy"));
+        var container = node.task(1, "log", TaskState.TASK_RUNNING);
+        node.task(1, "log", TaskState.TASK_SHUTDOWN);
+        node.tasks.runtime.leaveUnanswered(container);
+
+        assertThat(node.run(INSTALL.toBuilder())).isEmpty();
+    }
+
+    @Test
     void nothingIsInstalledIfOneCopyIsMissing() throws Exception {
         shell(layout.root(), "rm -r incoming/op1/log");
 
