@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Availability;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperations;
@@ -162,6 +163,23 @@ class RestoresTest extends DiskScenario {
         assertThat(restore(byName())).anyMatch(text -> text.contains("is mounted later, it hides"));
         home.repair();
         assertThat(advice().ways().getFirst().text()).contains("or unmount one that hides it");
+    }
+
+    @Test
+    void deletedVolumesComeBackTogetherAlthoughOnlyOneNewVolumeHasACopy() {
+        var standby = Map.of("muster.standby", "10s");
+        var home = deploy(mounting(database("10s"), LOGS, standby));
+        removeService();
+        for (var name : List.of(VOLUME, LOGS)) {
+            home.disk.remove(name);
+            disks.promised(name).clear();
+        }
+        deploy(mounting(mounting(Specs.replicated("db", 1), VOLUME, Map.of()), LOGS, standby));
+
+        var response = cluster.calls.promote(
+                PromoteVolumeRequest.newBuilder().setName(VOLUME).setForce(true).build());
+
+        assertThat(StorageOperations.names(response.getOperations(0))).containsExactlyInAnyOrder(VOLUME, LOGS);
     }
 
     @Test

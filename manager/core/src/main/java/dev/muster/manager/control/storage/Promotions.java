@@ -59,7 +59,9 @@ record Promotions(NewOperations begun) {
     /** Another volume needs its own decision if newer data may come back which the user has not given up with the named one. */
     private boolean comesAlong(PromoteVolumeRequest request, NewestCopy other, NewestCopy named) {
         return !other.isBetterElsewhere()
-                && (other.away().isEmpty() || named.away().isPresent())
+                && (!begun.isUnusable(other.volume())
+                        || other.away().isEmpty()
+                        || named.away().isPresent())
                 && (request.getForce() || !mayHaveNewer(other));
     }
 
