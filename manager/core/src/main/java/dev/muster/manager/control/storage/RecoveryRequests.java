@@ -126,7 +126,7 @@ record RecoveryRequests(NewOperations begun) {
                 && check == DataCheck.MISSING) {
             begun.response.addWarnings(
                     "if the disk of " + volume.getHomeName()
-                            + " is mounted later, it hides the restored data. To avoid that, move the volume to another node first");
+                            + " is mounted later, it hides the restored data. Move the volume to another node before you mount that disk");
         }
         warnOfUnrestored(request, group, volumes);
         new Replacement(begun).bringCompanions(group, volume, to);

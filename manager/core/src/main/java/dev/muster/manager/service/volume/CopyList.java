@@ -208,7 +208,7 @@ public final class CopyList {
                 });
     }
 
-    /** The node with another volume of that name, which was copied after the state from which the managers were restored, and after this one. */
+    /** The node with a newer volume of that name, which restored managers do not know. It was copied later than this one. */
     static Optional<String> madeAnew(ClusterState state, Volume volume) {
         return state.volumeIndex().reportedAs(volume.getName()).values().stream()
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OTHER

@@ -222,7 +222,7 @@ final class WaysOut {
             return true;
         }
         var twin = CopyList.alsoElsewhere(state, volume);
-        // That proves nothing: a move that fails while it installs the data leaves such a copy too.
+        // A higher generation does not prove later writes: a move that fails while it installs the data leaves one too.
         boolean laterCopy = newest.isAheadOf(id);
         twin.map(node -> "those on " + reference(node))
                 .or(() -> laterCopy ? Optional.of(newest.standbyText() + ", in volumes/.storage") : Optional.empty())
