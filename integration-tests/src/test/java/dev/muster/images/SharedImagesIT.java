@@ -231,6 +231,25 @@ class SharedImagesIT {
         cluster.type(1, "muster image unshare shop:3 shop_web").ok();
     }
 
+    /** The same happens to the other managers after a forced new cluster, when theirs may be the last copies. */
+    @Test
+    @Order(10)
+    void aManagerThatMissesItsDemotionKeepsItsImages() {
+        Eventually.within(SOON, () -> assertThat(files(3)).isNotEmpty().isEqualTo(files(1)));
+        var before = files(3);
+        cluster.host("poweroff", 3);
+        Eventually.within(
+                SOON, () -> cluster.type(1, "docker node demote node-3").ok());
+        Eventually.within(SOON, () -> assertThat(swarm.managers(1)).hasSize(2));
+
+        cluster.host("start", 3);
+        swarm.awaitWorker(SOON, 3);
+        assertThat(files(3)).isEqualTo(before);
+
+        cluster.type(1, "docker node promote node-3").ok();
+        swarm.awaitReachable(SOON, 3, 1);
+    }
+
     private long upload(Blob.Builder layer, long offset, ByteString data) throws IOException {
         var request = UploadLayerRequest.newBuilder()
                 .setLayer(layer)

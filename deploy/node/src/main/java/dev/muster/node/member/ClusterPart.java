@@ -103,7 +103,7 @@ public final class ClusterPart implements AutoCloseable {
         try {
             // A request may have come first, because the API listens already.
             if (member == null && files.exist()) {
-                resumeMember(LocalManager.keys(host, Optional.empty()), LocalManager.LOG_READ_TIMEOUT);
+                resumeMember(ManagerFiles.keys(host, Optional.empty()), LocalManager.LOG_READ_TIMEOUT);
             }
         } catch (ManagerLocked e) {
             status.set(LocalNodeState.LOCAL_LOCKED);
@@ -139,7 +139,7 @@ public final class ClusterPart implements AutoCloseable {
      * @throws ManagerLocked if the key is wrong
      */
     public void unlock(UnlockKey key) {
-        Optional<ManagerKeys> keys = LocalManager.keys(host, Optional.of(key));
+        Optional<ManagerKeys> keys = ManagerFiles.keys(host, Optional.of(key));
         try {
             resumeMember(keys, UNLOCK_TIMEOUT);
         } catch (RuntimeException e) {
@@ -150,7 +150,7 @@ public final class ClusterPart implements AutoCloseable {
 
     /** Whether this host is in no cluster, and has no manager's state that a new cluster would replace. */
     public boolean isFresh() {
-        return state() == LocalNodeState.LOCAL_INACTIVE && !files.exist() && !LocalManager.hasKeys(host);
+        return state() == LocalNodeState.LOCAL_INACTIVE && !files.exist() && !ManagerFiles.hasKeys(host);
     }
 
     public void requireNone() {
@@ -255,8 +255,8 @@ public final class ClusterPart implements AutoCloseable {
         host.worker().leave();
         AddressGuard.forget(host.options().dataDir);
         files.delete();
-        LocalManager.erase(host);
-        LocalManager.eraseImages(host);
+        ManagerFiles.erase(host);
+        ManagerFiles.eraseImages(host);
         opened = Optional.empty();
         status.set(LocalNodeState.LOCAL_INACTIVE);
     }

@@ -1,6 +1,7 @@
 package dev.muster.node.member;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.NodeRole;
 import dev.muster.dial.Outbound;
 import dev.muster.host.DurationText;
 import dev.muster.manager.ManagerConfig;
@@ -22,9 +23,8 @@ import dev.muster.node.host.HostPort;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.TlsContexts;
-import dev.muster.pki.UnlockKey;
 import dev.muster.worker.storage.TransferServer;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                 new TemporaryCertificate(tls, host.sources(), outbound().proxies());
         this.identities = identities;
         this.membership = membership;
-        this.config = Memberships.managerConfig(host, membership, directory(host));
+        this.config = Memberships.managerConfig(host, membership, ManagerFiles.directory(host));
         this.clone = CloneCheck.of(host, membership, tls);
         host.worker()
                 .transfers()
@@ -75,37 +75,6 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         host.worker()
                 .reservePorts(
                         Set.of(HostPort.parse(membership.listenAddress(), 2377).port(), host.options().raftPort));
-    }
-
-    private static Path directory(Host host) {
-        return host.options().dataDir.resolve("manager");
-    }
-
-    /**
-     * The keys that a manager has left on this host; empty if there are none.
-     *
-     * @param unlockKey needed if managers are locked
-     * @throws dev.muster.manager.ManagerLocked if the keys are locked and the unlock key is missing or wrong
-     */
-    static Optional<ManagerKeys> keys(Host host, Optional<UnlockKey> unlockKey) {
-        return hasKeys(host)
-                ? Optional.of(ManagerKeys.open(
-                        directory(host), unlockKey, host.sources().secureRandom()))
-                : Optional.empty();
-    }
-
-    static boolean hasKeys(Host host) {
-        return ManagerKeys.exist(directory(host));
-    }
-
-    /** Deletes the manager's shared images from this host. */
-    static void eraseImages(Host host) {
-        MemberFiles.erase(host, ManagerConfig.imagesBeside(directory(host)));
-    }
-
-    /** Deletes the manager's log and keys from this host. */
-    static void erase(Host host) {
-        MemberFiles.erase(host, directory(host));
     }
 
     Optional<ManagerNode> node() {
@@ -146,11 +115,11 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     /** Creates the cluster. On failure, throws {@code ManagerFailure} and leaves nothing behind. */
     void found(NewCluster cluster) {
         // A crash during an earlier attempt may have left a log that no identity belongs to.
-        erase(host);
+        ManagerFiles.erase(host);
         try {
             start(factory -> factory.found(cluster));
         } catch (RuntimeException e) {
-            erase(host);
+            ManagerFiles.erase(host);
             throw e;
         }
     }
@@ -179,7 +148,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
      * nothing behind.
      */
     void restore(ManagerBackup backup, ManagerRecovery.Self self) {
-        erase(host);
+        ManagerFiles.erase(host);
         try {
             ManagerRecovery.restore(config, self, backup, host.sources());
             resume(
@@ -268,14 +237,14 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
 
     private ManagerKeys opened() {
         ManagerKeys known = held;
-        return known != null ? known : keys(host, Optional.empty()).orElseThrow();
+        return known != null ? known : ManagerFiles.keys(host, Optional.empty()).orElseThrow();
     }
 
     /** Unseals the node's key first, because the key that seals it is deleted. */
     private void erase() {
         identities.seal(Optional.empty());
         held = null;
-        erase(host);
+        ManagerFiles.erase(host);
     }
 
     /** Starts a manager and makes it the current one, or closes it if it has already failed. */
@@ -341,12 +310,21 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         return node != null || superseded != null || !failure.isEmpty();
     }
 
-    /** Stops the manager permanently: this host is no longer a manager. */
+    /** Only a demotion that this manager has seen was checked against its shared images. Otherwise they may be the last copies. */
     @Override
     public void end() {
+        boolean sawDemotion = node().flatMap(manager -> manager.states()
+                        .current()
+                        .node(certificate.tls().identity().nodeId()))
+                .filter(own -> own.getSpec().getRole() == NodeRole.ROLE_WORKER)
+                .isPresent();
         close();
         erase();
-        eraseImages(host);
+        if (sawDemotion) {
+            ManagerFiles.eraseImages(host);
+        } else if (Files.exists(ManagerFiles.images(host))) {
+            LOG.log(System.Logger.Level.INFO, "the shared images stay in {0}", ManagerFiles.images(host));
+        }
         superseded = null;
         failure = "";
     }

@@ -127,7 +127,7 @@ public record ImageHealth(ListSharedImagesResponse.Entry entry, int managers, bo
     /** What to do for an image that lacks a majority. */
     public String advice() {
         if (isLost) {
-            return "share and deploy the image again";
+            return "share and deploy the image again, or promote a former manager that still has it";
         }
         return isUnavailable()
                 ? "start those managers, or share and deploy the image again"
