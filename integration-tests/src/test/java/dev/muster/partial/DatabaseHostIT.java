@@ -181,6 +181,8 @@ class DatabaseHostIT {
     @Order(5)
     void aPromotionAwayFromALivingHostNeedsForceAndFencesTheOldTask() {
         awaitStandby("node-3");
+        type("muster address create site " + cluster.address(1).replaceFirst("[0-9]+$", "100"))
+                .ok();
         cluster.host("partition", 2, "1");
         awaitTask("which is down");
         assertThat(type("muster volume promote shop_db").err()).contains("node-3 still reaches it", "add --force");
@@ -197,6 +199,7 @@ class DatabaseHostIT {
         assertThat(type("muster status").out())
                 .contains("A replaced task of shop_db may still run there")
                 .doesNotContain("Its tasks run on other nodes", "loses packets");
+        awaitFenced(true);
     }
 
     @Test
@@ -211,6 +214,16 @@ class DatabaseHostIT {
                                         .lines())
                         .containsExactly("shutdown 137"));
         awaitWrites();
+        awaitFenced(false);
+        type("muster address rm site").ok();
+    }
+
+    /** Whether node-2 has learned that it must hold no floating address. */
+    private void awaitFenced(boolean fenced) {
+        Eventually.within(
+                SOON,
+                () -> assertThat(cluster.type(2, "cat /run/muster/addresses/*.penalty").lines())
+                        .containsExactly(fenced ? "-254" : "0"));
     }
 
     private void assertOneWriter() {

@@ -33,6 +33,7 @@ public final class FloatingAddresses {
     private final AddressHost host;
     private final RouteProxy proxy;
     private final LongSupplier nanos;
+    private final FenceRule fences;
     private final StateLock lock = new StateLock();
     private volatile Optional<String> refusal = Optional.empty();
     private volatile Runnable listener = () -> {};
@@ -50,6 +51,7 @@ public final class FloatingAddresses {
         this.host = host;
         this.proxy = proxy;
         this.nanos = nanos;
+        this.fences = new FenceRule(host);
     }
 
     /** Sets who is told that the reports have changed. It must not block. */
@@ -87,6 +89,7 @@ public final class FloatingAddresses {
     }
 
     private void follow(SessionMessage message) {
+        fences.follow(message.getFencedCandidatesList());
         try (var _ = lock.hold()) {
             session = message;
             if (!working && hasWork()) {
@@ -268,6 +271,7 @@ public final class FloatingAddresses {
     /** Also ends keepalived, and removes the addresses, the rules and the files. */
     public void remove() {
         stop();
+        fences.follow(List.of());
         if (Files.exists(host.directory())) {
             onHost(supervisor -> supervisor.apply(
                     List.of(), "", false, new KeepalivedFiles.NodeCondition(OptionalInt.empty(), false, List.of())));

@@ -4,7 +4,7 @@
 # The daemon writes FILES.targets, renews FILES.session while it has one, and reads FILES.network. keepalived reads
 # FILES.penalty and FILES.bonus.
 export LC_ALL=C
-files=$1 marker=$2
+files=$1 marker=$2 fenced=${1%/*}/fenced
 declare -A received=() misses=() penalties=([NONE]=0 [LOSS]=-60 [PEERS]=-70 [GATEWAY]=-80)
 fault=NONE score=0 rounds_with_other_holder=0 answering_gateway='' bonus=0 offline=0
 
@@ -12,6 +12,11 @@ fault=NONE score=0 rounds_with_other_holder=0 answering_gateway='' bonus=0 offli
 probe() {
     [[ $(ping -n -q -c 10 -i 0.2 -W 1 "${@:2}" "$1" 2>/dev/null) =~ ([0-9]+)\ (packets\ )?received ]]
     echo "$1 ${BASH_REMATCH[1]:-0}"
+}
+
+# A peer refuses a ping of this size if this host has a fenced task. The mark stays after that peer has failed.
+ask_if_fenced() {
+    if [[ $(ping -n -c 1 -s 73 -W 1 "$1" 2>/dev/null) == *"From $1 "*"Net Prohibited"* ]]; then : >"$fenced"; fi
 }
 
 # Whether this host has the address, and its network, its proxy and its hook work.
@@ -35,6 +40,7 @@ gateway=${BASH_REMATCH[2]} link=${BASH_REMATCH[3]}
 while read -r host count; do received[$host]=$count; done < <(
     [ -z "$gateway" ] || probe "$gateway" -I "$link" &
     for host in "${peers[@]}"; do probe "$host" & done
+    [ -e "$files.session" ] || for host in "${peers[@]}"; do ask_if_fenced "$host" & done
 )
 
 # What this round shows. One silent or lossy host says nothing about which end is at fault.
@@ -87,7 +93,8 @@ fi
 [ ! -e "$files.offline" ] || read -r offline <"$files.offline"
 if rm "$files.session" 2>/dev/null; then
     offline=$((bonus == 0 && offline >= 3 && offline < 6 ? offline + 1 : 0))
-elif ((offline >= 3)); then
+    ((offline > 0)) || rm -f "$fenced"
+elif ((offline >= 3)) || [ -e "$fenced" ]; then
     offline=3
 elif is_working_holder; then
     offline=0
@@ -100,8 +107,9 @@ if ((offline >= 3)); then
     # It has had a session for longer than the candidate that it knows to be down.
     [ -z "$down" ] || penalties[NONE]=-182
 fi
-# Without peers too, it gives up. keepalived holds nothing at -254.
+# It gives up if it has no peers either, or is fenced. keepalived holds nothing at -254.
 if [[ $found == PEERS && ($offline == 3 || $(<"${files%/*}/connected") != true) ]]; then penalties[PEERS]=-254; fi
+if [ -e "$fenced" ]; then penalties[$fault]=-254; fi
 echo "${penalties[$fault]}" >"$files.penalty"
 
 # A peer that is cut off takes the address too, and runs the hook.

@@ -42,6 +42,7 @@ final class AddressLab implements AutoCloseable {
 
     final FloatingAddress.Builder address =
             FloatingAddress.newBuilder().setId("a".repeat(Ids.LENGTH)).setRouterId(211);
+    final List<String> fenced = new ArrayList<>();
     private final Path directory;
     private final List<RunningProgram> holders = new ArrayList<>();
     private final Map<Integer, FloatingAddresses> daemons = new HashMap<>();
@@ -122,6 +123,7 @@ final class AddressLab implements AutoCloseable {
         return SessionMessage.newBuilder()
                 .setNode(Node.newBuilder().setId("n" + host))
                 .addFloatingAddresses(address)
+                .addAllFencedCandidates(fenced)
                 .build();
     }
 

@@ -108,6 +108,30 @@ class CandidateFitnessTest {
     }
 
     @Test
+    void aFencedHostWithoutADaemonHoldsNothingUntilItHasASession() throws IOException {
+        settleOn(3);
+        lab.daemon(3).stop();
+        lab.fenced.add("192.0.2.3");
+        lab.assign(List.of(1, 2));
+        until(() -> assertThat(holders()).isNotEmpty().doesNotContain(3));
+        assertThat(lab.sh(3, "ping -c 1 192.0.2.1")).contains("1 received");
+
+        lab.daemon(1).remove();
+        lab.daemon(2).remove();
+        assertThat(lab.sh(1, "nft list tables")).isEmpty();
+        for (int round = 0; round < 2; round++) {
+            Files.writeString(file(3, "offline"), "0\n");
+            until(() -> assertThat(file(3, "offline")).hasContent("3"));
+            assertThat(holders()).isEmpty();
+        }
+
+        lab.fenced.clear();
+        lab.restartDaemon(3);
+        lab.assign(List.of(3));
+        until(() -> assertThat(holders()).containsExactly(3));
+    }
+
+    @Test
     void withoutDaemonsItLeavesAFailedProxyForAHostThatWasNotDown() throws IOException {
         settleOn(1);
         lab.daemon(3).stop();

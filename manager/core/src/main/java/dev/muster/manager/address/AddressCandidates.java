@@ -10,8 +10,11 @@ import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.ProbeRing;
+import dev.muster.api.Task;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +28,20 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
     /** The cluster's floating addresses. */
     public static List<FloatingAddress> addresses(ClusterState state) {
         return state.cluster().map(Cluster::getFloatingAddressesList).orElse(List.of());
+    }
+
+    /** The data path addresses of the candidates that are down, and may still run a task whose successor can start. */
+    public static List<String> fenced(ClusterState state) {
+        var nodes = state.taskQueries().fencedTasks().stream()
+                .filter(task -> !Fences.isPending(task) && NodeEligibility.isDown(state.node(task.getNodeId())))
+                .map(Task::getNodeId)
+                .toList();
+        return addresses(state).stream()
+                .flatMap(address -> address.getCandidatesList().stream())
+                .filter(candidate -> nodes.contains(candidate.getNodeId()))
+                .map(Candidate::getDataPathAddress)
+                .distinct()
+                .toList();
     }
 
     /** Whether a node may be a candidate. The holder must serve all that clients ask of the address. */

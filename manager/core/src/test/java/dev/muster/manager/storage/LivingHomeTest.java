@@ -20,6 +20,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.address.AddressCandidates;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
@@ -167,15 +168,33 @@ class LivingHomeTest {
         assertThat(old()).matches(task -> TaskStates.stopRequested(task) && !task.hasFence());
     }
 
-    @Test
-    void aHostThatRunsMayHoldAFloatingAddress() {
-        cutOff(false);
+    private void addFloatingAddress() {
         var address = FloatingAddress.newBuilder().setId("a").setUnsettledSince(Timestamps.of(Instant.EPOCH));
         address.getSpecBuilder().setName("web");
-        address.addCandidatesBuilder().setNodeId(home);
+        address.addCandidatesBuilder().setNodeId(home).setDataPathAddress("192.0.2.1");
         simulation.replace(cluster.state().cluster().orElseThrow().toBuilder()
                 .addFloatingAddresses(address)
                 .build());
+    }
+
+    @Test
+    void aCandidateIsFencedWhileItIsDownAndASuccessorMayRun() {
+        cutOff(false);
+        call("restore", true);
+        cluster.succeed();
+        addFloatingAddress();
+        assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
+
+        simulation.replace(Fences.withState(old(), TaskFence.State.CONFIRMED));
+        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly("192.0.2.1");
+        simulation.nodeState(home, NodeState.NODE_READY);
+        assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
+    }
+
+    @Test
+    void aHostThatRunsMayHoldAFloatingAddress() {
+        cutOff(false);
+        addFloatingAddress();
 
         assertThat(Health.NONE
                         .next(cluster.state(), UsageView.NOTHING, simulation.now())

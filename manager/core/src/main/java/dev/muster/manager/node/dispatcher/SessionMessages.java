@@ -38,7 +38,7 @@ final class SessionMessages {
                 message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
             }
         });
-        return message.build();
+        return message.addAllFencedCandidates(AddressCandidates.fenced(state)).build();
     }
 
     /** One agent's message: the common part, made from the same state, and the agent's own part. */
@@ -73,7 +73,8 @@ final class SessionMessages {
     static boolean concernsAll(ClusterStates.Update update) {
         return update.touched().touches(Kind.KIND_CLUSTER)
                 || update.touched().ids(Kind.KIND_NODE).stream()
-                        .anyMatch(id -> isManager(update.before(), id) || isManager(update.after(), id));
+                        .anyMatch(id -> isManager(update.before(), id) || isManager(update.after(), id))
+                || !AddressCandidates.fenced(update.before()).equals(AddressCandidates.fenced(update.after()));
     }
 
     static Duration period(ClusterState state) {
