@@ -185,6 +185,9 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
 
     static OutageNotifier outageNotifier(RaftConfig raft, KeyRing keys, ManagerContext context) {
         return new OutageNotifier(
-                raft.member().nodeId(), () -> StateOnDisk.peek(raft, keys), new Webhooks(context.outbound())::post);
+                raft.member().nodeId(),
+                () -> StateOnDisk.peek(raft, keys),
+                new Webhooks(context.outbound())::post,
+                raft.directory());
     }
 }

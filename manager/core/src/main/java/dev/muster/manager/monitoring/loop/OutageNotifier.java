@@ -6,6 +6,9 @@ import dev.muster.api.ShownText;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the receiver of notifications that this manager has no leader, which no leader can do. Nothing can be stored
- * meanwhile, so a restart forgets what was sent. Every manager runs one, on its own thread.
+ * Tells the receiver of notifications that this manager has no leader, which no leader can do. The usual remedies restart
+ * the manager, so a local file says that an end has to be reported. Every manager runs one, on its own thread.
  */
 public final class OutageNotifier implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(OutageNotifier.class.getName());
@@ -37,17 +40,21 @@ public final class OutageNotifier implements AutoCloseable {
     private final String nodeId;
     private final Supplier<ClusterState> newestState;
     private final Notifier.Webhook webhook;
+    private final Path reported;
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Receiver receiver;
     private @Nullable Instant reportedAt;
+    private boolean endIsDue;
     private Instant failedAt = Instant.EPOCH;
     private String error = "";
 
     /** @param newestState needs no leader; is asked once in an outage, as it may be slow */
-    public OutageNotifier(String nodeId, Supplier<ClusterState> newestState, Notifier.Webhook webhook) {
+    public OutageNotifier(String nodeId, Supplier<ClusterState> newestState, Notifier.Webhook webhook, Path directory) {
         this.nodeId = nodeId;
         this.newestState = newestState;
         this.webhook = webhook;
+        this.reported = directory.resolve("outage-reported");
+        this.endIsDue = Files.exists(reported);
     }
 
     public void start(Supplier<Optional<Outage>> outage, InstantSource clock) {
@@ -64,14 +71,32 @@ public final class OutageNotifier implements AutoCloseable {
 
     void check(Optional<Outage> outage, Instant now) {
         if (outage.isEmpty()) {
-            if (reportedAt == null || send("Resolved: ", " has a leader again", now)) {
+            if (!endIsDue || send("Resolved: ", " has a leader again", now)) {
                 reportedAt = null;
                 receiver = null;
+                setEndDue(false);
             }
         } else if (!now.isBefore(outage.get().since().plus(DELAY))
                 && (reportedAt == null || NotifyPlan.isReminderDue(reportedAt, now))
                 && send(reportedAt == null ? "" : "Still failing: ", text(outage.get()), now)) {
             reportedAt = now;
+            setEndDue(true);
+        }
+    }
+
+    private void setEndDue(boolean due) {
+        if (due == endIsDue) {
+            return;
+        }
+        endIsDue = due;
+        try {
+            if (due) {
+                Files.writeString(reported, "");
+            } else {
+                Files.deleteIfExists(reported);
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot update {0}: {1}", reported, e.toString());
         }
     }
 

@@ -5,29 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.monitoring.loop.OutageNotifier.Outage;
 import dev.muster.manager.monitoring.notify.Webhooks;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OutageNotifierTest {
     private final ControlFixture fixture = new ControlFixture();
     private final List<String> texts = new ArrayList<>();
     private Optional<Webhooks.Failure> answer = Optional.empty();
     private int reads;
-    private final OutageNotifier notifier = new OutageNotifier(
-            "m1",
-            () -> {
-                reads++;
-                return fixture.state();
-            },
-            (_, text) -> {
-                texts.add(text);
-                return answer;
-            });
+    private OutageNotifier notifier;
     private final Optional<Outage> outage =
             Optional.of(new Outage(fixture.now, "2 of 3 managers do not respond: b, c"));
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void restart() {
+        notifier = new OutageNotifier(
+                "m1",
+                () -> {
+                    reads++;
+                    return fixture.state();
+                },
+                (_, text) -> {
+                    texts.add(text);
+                    return answer;
+                },
+                directory);
+    }
 
     @BeforeEach
     void setReceiver() {
@@ -63,6 +74,15 @@ class OutageNotifierTest {
                 .hasSize(2)
                 .allMatch(text -> text.startsWith("Still failing: Manager m1"));
         assertThat(messages(Optional.empty(), 120)).containsExactly("Resolved: Manager m1 has a leader again");
+    }
+
+    @Test
+    void reportsTheEndOnceAfterARestart() {
+        assertThat(messages(outage, 60)).hasSize(1);
+        restart();
+        assertThat(messages(Optional.empty(), 5)).containsExactly("Resolved: Manager m1 has a leader again");
+        restart();
+        assertThat(messages(Optional.empty(), 5)).isEmpty();
     }
 
     @Test
