@@ -96,7 +96,11 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         if (cutOff.size() == 1 && holder.getHearsOtherHolder()) {
             return cutOff;
         }
-        return cutOff.stream().filter(this::keepsPeers).toList();
+        var fenced = fenced(state);
+        return cutOff.stream()
+                .filter(node ->
+                        keepsPeers(node) && !fenced.contains(node.getStatus().getAddress()))
+                .toList();
     }
 
     /** Whether the host of a node that is down still reaches at least half of its peers. Otherwise it gives the address up. */

@@ -255,6 +255,17 @@ class AddressPlanTest {
     }
 
     @Test
+    void managersThatAreNoCandidatesArePeersThatADownNodeHasLost() {
+        settle(3);
+        down(3);
+        amend(1, report -> report.putReaches("192.0.2.3", false));
+        amend(2, report -> report.putReaches("192.0.2.3", true));
+        add(4);
+        change(4, node -> node.getManagerStatusBuilder().setAddress("192.0.2.4:2377"));
+        assertThat(status().getHoldersCount()).isOne();
+    }
+
+    @Test
     void vrrpIsBlockedOnlyIfTheOtherNodeHasSentSome() {
         settle(3);
         amend(2, report -> report.getVrrpBuilder().addUnheard("192.0.2.3"));
