@@ -21,6 +21,7 @@ import dev.muster.manager.consensus.peer.UsageLink;
 import dev.muster.manager.consensus.raft.BackupFile;
 import dev.muster.manager.consensus.raft.KeyRing;
 import dev.muster.manager.consensus.raft.MemberFile;
+import dev.muster.manager.consensus.raft.MemberId;
 import dev.muster.manager.consensus.raft.RaftNode;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.log.LogSource;
@@ -306,6 +307,10 @@ public final class ManagerNode implements AutoCloseable {
     /** This manager's view of the cluster; empty until its log is read. */
     public ClusterStates states() {
         return states;
+    }
+
+    public MemberId member() {
+        return raft.self();
     }
 
     /** The term in which this manager leads, with its loops and their reasons; empty while another leads. */
