@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides which messages are due: one when a problem has lasted, one if it becomes worse, one each day while it fails, and
+ * Decides which messages are due: one when a problem has lasted, one if it becomes worse or better, one each day while it fails, and
  * one when it has ended. The queue records which problems have had theirs, so a new leader neither repeats nor forgets
  * them. It only begins the delays anew. One thread, one term.
  */
@@ -50,20 +50,28 @@ final class NotifyPlan {
     /** A problem that comes back within this time has not ended. */
     private static final Duration CALM = Duration.ofSeconds(15);
 
+    /** A failure that is only a warning for less than this time is still the same failure. */
+    private static final Duration IMPROVED = Duration.ofMinutes(1);
+
     /** More problems of one topic at one time share a message. */
     private static final int MAX_APART = 3;
 
-    /** When a problem was seen first, as it is now, and last. */
-    private record Seen(ReportedFailure as, Instant first, Instant last) {}
+    /** When a problem was seen first, as it is now, and last. It has not been a failure since {@code failed}. */
+    private record Seen(ReportedFailure as, Instant first, Instant last, Instant failed) {
+        Seen(ReportedFailure as, Instant now) {
+            this(as, now, now, now);
+        }
+    }
 
     private final Map<String, Seen> seen = new HashMap<>();
 
     void queue(Health health, Notifications.Builder queue) {
         var now = health.now();
         var due = new ArrayList<HealthProblem>();
+        var improved = new ArrayList<HealthProblem>();
         var lasting = new ArrayList<HealthProblem>();
         // The delays begin anew if the clock was set back.
-        seen.replaceAll((_, one) -> one.last().isAfter(now) ? new Seen(one.as(), now, now) : one);
+        seen.replaceAll((_, one) -> one.last().isAfter(now) ? new Seen(one.as(), now) : one);
         seen.entrySet().removeIf(one -> !queue.containsOpen(one.getKey()) && isCalm(one.getValue(), now));
         for (var problem : health.problems()) {
             var key = Problems.key(problem);
@@ -73,12 +81,15 @@ final class NotifyPlan {
             var report = report(problem, now);
             var known = seen.get(key);
             var first = known == null || differs(known.as(), report) ? now : known.first();
-            seen.put(key, new Seen(report, first, now));
+            var failed = known == null || Problems.isFailing(problem) ? now : known.failed();
+            seen.put(key, new Seen(report, first, now, failed));
             if (!isNews(problem) || now.isBefore(first.plus(delay(health.state(), problem)))) {
                 continue;
             }
             if (!queue.containsOpen(key) || differs(queue.getOpenOrThrow(key), report)) {
                 due.add(problem);
+            } else if (!queue.getOpenOrThrow(key).getWarning() && !now.isBefore(failed.plus(IMPROVED))) {
+                improved.add(problem);
             } else if (Problems.isFailing(problem)
                     && isReminderDue(
                             Timestamps.instant(queue.getOpenOrThrow(key).getReportedAt()), now)) {
@@ -87,6 +98,7 @@ final class NotifyPlan {
         }
         resolve(health, queue);
         open(due, "", now, queue);
+        open(improved, "No longer failing: ", now, queue);
         open(lasting, "Still failing: ", now, queue);
     }
 
@@ -184,7 +196,7 @@ final class NotifyPlan {
     private void resolve(Health health, Notifications.Builder queue) {
         var ended = new EnumMap<Topic, List<Map.Entry<String, String>>>(Topic.class);
         new TreeMap<>(queue.getOpenMap()).forEach((key, report) -> {
-            if (!isCalm(seen.computeIfAbsent(key, _ -> new Seen(report, health.now(), health.now())), health.now())) {
+            if (!isCalm(seen.computeIfAbsent(key, _ -> new Seen(report, health.now())), health.now())) {
                 return;
             }
             var topic = topic(key);

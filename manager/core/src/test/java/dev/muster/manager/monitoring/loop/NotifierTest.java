@@ -250,6 +250,19 @@ class NotifierTest {
     }
 
     @Test
+    void aFailureThatHasBecomeAWarningIsReportedWhenItReturns() {
+        for (var state : List.of(NodeState.NODE_DOWN, NodeState.NODE_DISCONNECTED, NodeState.NODE_DOWN)) {
+            var node = fixture.state().nodes().values().iterator().next().toBuilder();
+            node.getStatusBuilder().setState(state);
+            fixture.change(changes -> changes.update(node.build()));
+            passes(70);
+        }
+        assertThat(String.join("\n", texts))
+                .containsSubsequence(" is down. ", "No longer failing: Node ", " is not connected. ", " is down. ")
+                .containsOnlyOnce("No longer failing");
+    }
+
+    @Test
     void givesUpOnASilentReceiver() {
         status = 0;
         lead(fixture.log, Duration.ofMillis(100));
