@@ -3,6 +3,7 @@ package dev.muster.manager.node.dispatcher;
 import static java.lang.System.Logger.Level.DEBUG;
 
 import com.google.protobuf.Message;
+import dev.muster.api.AddressReport;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.CsiReport;
@@ -251,6 +252,8 @@ final class NodeReports {
 
     private static boolean hasWork(ClusterState state, Node node) {
         return node.getContainersCount() > 0
+                || node.getDescription().getFloatingAddressesList().stream()
+                        .anyMatch(address -> address.getRole() == AddressReport.Role.HOLDER)
                 || state.tasksByNode(node.getId()).values().stream()
                         .anyMatch(task -> !TaskStates.ended(task) && !TaskStates.stopRequested(task));
     }

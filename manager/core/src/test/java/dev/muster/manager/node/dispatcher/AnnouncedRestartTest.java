@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.AddressReport;
 import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
@@ -9,6 +10,8 @@ import dev.muster.api.TaskState;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tasks of a daemon that has stopped in order stay for a limited time. */
 class AnnouncedRestartTest {
@@ -62,13 +65,19 @@ class AnnouncedRestartTest {
         assertThat(after(1).getMessage()).isEqualTo(NodePresence.SILENT_MESSAGE);
     }
 
-    @Test
-    void aNodeWhoseTasksHaveMovedIsNotWaitedFor() {
+    @ParameterizedTest
+    @CsvSource({"STANDBY, NODE_DOWN", "HOLDER, NODE_DISCONNECTED"})
+    void aNodeWhoseTasksHaveMovedIsWaitedForOnlyIfItHoldsAnAddress(AddressReport.Role role, NodeState expected) {
         after(20);
+        fixture.cluster.node(
+                "node1",
+                node -> node.getDescriptionBuilder()
+                        .addFloatingAddressesBuilder()
+                        .setRole(role));
         for (String task : fixture.cluster.state().tasksByNode("node1").keySet()) {
             fixture.cluster.task(task, moved -> moved.setDesiredState(TaskState.TASK_SHUTDOWN));
         }
-        assertThat(after(5).getState()).isEqualTo(NodeState.NODE_DOWN);
+        assertThat(after(5).getState()).isEqualTo(expected);
     }
 
     @Test
