@@ -205,14 +205,16 @@ final class AddressSupervisor implements AutoCloseable {
             }
             AtomicFiles.createDirectories(host.directory());
             write(RECORD, Stream.concat(ips.stream(), earlier.stream()).collect(Collectors.joining("\n")));
-            placements.forEach(placement -> placement
-                    .ips()
-                    .forEach(ip -> interfaces.acceptQuietly(
-                            ip.ip(),
-                            ip.link(),
-                            assigned.stream()
-                                    .anyMatch(one ->
-                                            one.isOnLoopback() && one.address().equals(ip.ip())))));
+            if (!Files.exists(host.directory().resolve(KeepalivedFiles.FENCED))) {
+                placements.forEach(placement -> placement
+                        .ips()
+                        .forEach(ip -> interfaces.acceptQuietly(
+                                ip.ip(),
+                                ip.link(),
+                                assigned.stream()
+                                        .anyMatch(one -> one.isOnLoopback()
+                                                && one.address().equals(ip.ip())))));
+            }
             configure(placements, assigned, condition);
             removeFromLinks(earlier);
             if (!earlier.isEmpty()) {

@@ -89,7 +89,7 @@ public final class FloatingAddresses {
     }
 
     private void follow(SessionMessage message) {
-        fences.follow(message.getFencedCandidatesList());
+        fences.follow(message.getFencedHostsList());
         try (var _ = lock.hold()) {
             session = message;
             if (!working && hasWork()) {

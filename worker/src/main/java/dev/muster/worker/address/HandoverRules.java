@@ -58,8 +58,11 @@ record HandoverRules(String family, String name) implements WrittenTable.Text<St
     }
 
     private String rules(Placement placement, Placement.OnLink ip, Set<InetAddress> lost) {
+        // Only a fenced host has the address on no link. This also ends the connections that it has translated.
+        var rules = new StringBuilder("%s daddr %s iifname \"%s\" fib daddr type != local drop\n"
+                .formatted(family, ip.text(), ip.link().name()));
         // Also without former holders: it makes the kernel track the connections from their start.
-        var rules = new StringBuilder("%s daddr %s ct state established accept\n".formatted(family, ip.text()));
+        rules.append("%s daddr %s ct state established accept\n".formatted(family, ip.text()));
         var unknown = "%s daddr %s iifname \"%s\" tcp flags & (syn|ack) != syn ct state new,invalid "
                 .formatted(family, ip.text(), ip.link().name());
         var hops = isIpv4() ? "ip ttl" : "ip6 hoplimit";

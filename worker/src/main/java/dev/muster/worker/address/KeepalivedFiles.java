@@ -34,6 +34,9 @@ final class KeepalivedFiles {
     /** The ending of a file that {@code check-network.sh} takes away in each round, so that it notices a dead daemon. */
     static final String SESSION = ".session";
 
+    /** {@code check-network.sh} keeps this file, and takes the addresses off the loopback link, while this host is fenced. */
+    static final String FENCED = "fenced";
+
     static final String OUTPUT = ".output";
     static final int MAX_HOOK_FAILURES = 3;
 

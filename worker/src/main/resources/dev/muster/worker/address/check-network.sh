@@ -109,7 +109,11 @@ if ((offline >= 3)); then
 fi
 # It gives up if it has no peers either, or is fenced. keepalived holds nothing at -254.
 if [[ $found == PEERS && ($offline == 3 || $(<"${files%/*}/connected") != true) ]]; then penalties[PEERS]=-254; fi
-if [ -e "$fenced" ]; then penalties[$fault]=-254; fi
+if [ -e "$fenced" ]; then
+    penalties[$fault]=-254
+    # Some clients would otherwise go on using this host. Its rules drop the packets for an address that it does not have.
+    for address in $(<"${files%/*}/addresses"); do ip address flush dev lo to "$address"; done
+fi
 echo "${penalties[$fault]}" >"$files.penalty"
 
 # A peer that is cut off takes the address too, and runs the hook.

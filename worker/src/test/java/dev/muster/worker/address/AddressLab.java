@@ -123,7 +123,7 @@ final class AddressLab implements AutoCloseable {
         return SessionMessage.newBuilder()
                 .setNode(Node.newBuilder().setId("n" + host))
                 .addFloatingAddresses(address)
-                .addAllFencedCandidates(fenced)
+                .addAllFencedHosts(fenced)
                 .build();
     }
 

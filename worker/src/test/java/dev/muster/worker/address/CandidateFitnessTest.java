@@ -5,8 +5,10 @@ import static dev.muster.worker.address.AddressLab.HOSTS;
 import static dev.muster.worker.address.AddressLab.IPV4;
 import static dev.muster.worker.address.AddressLab.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -110,6 +112,13 @@ class CandidateFitnessTest {
     @Test
     void aFencedHostWithoutADaemonHoldsNothingUntilItHasASession() throws IOException {
         settleOn(3);
+        // As with a published port, the packets of this connection need no local address.
+        lab.sh(
+                3,
+                "nft 'table ip port { chain in { type nat hook prerouting priority dstnat; tcp dport 7000 redirect; }; }'");
+        var connection = lab.connect(IPV4);
+        assertThat(AddressLab.ask(connection)).isEqualTo(3);
+        lab.sh(CLIENT, "ip neighbour change " + IPV4 + " dev eth0 nud permanent");
         lab.daemon(3).stop();
         lab.fenced.add("192.0.2.3");
         lab.assign(List.of(1, 2));
@@ -124,11 +133,16 @@ class CandidateFitnessTest {
             until(() -> assertThat(file(3, "offline")).hasContent("3"));
             assertThat(holders()).isEmpty();
         }
+        assertThat(lab.sh(3, "ip -o address show dev lo")).doesNotContain(IPV4, AddressLab.IPV6);
+        connection.setSoTimeout(2000);
+        connection.getOutputStream().write('\n');
+        assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(connection.getInputStream()::read);
 
         lab.fenced.clear();
         lab.restartDaemon(3);
         lab.assign(List.of(3));
         until(() -> assertThat(holders()).containsExactly(3));
+        assertThat(AddressLab.ask(lab.connect(IPV4))).isEqualTo(3);
     }
 
     @Test

@@ -30,16 +30,12 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         return state.cluster().map(Cluster::getFloatingAddressesList).orElse(List.of());
     }
 
-    /** The data path addresses of the candidates that are down, and may still run a task whose successor can start. */
+    /** The nodes that must serve no floating address: they are down, and may still run a task whose successor can start. */
     public static List<String> fenced(ClusterState state) {
-        var nodes = state.taskQueries().fencedTasks().stream()
+        return state.taskQueries().fencedTasks().stream()
                 .filter(task -> !Fences.isPending(task) && NodeEligibility.isDown(state.node(task.getNodeId())))
                 .map(Task::getNodeId)
-                .toList();
-        return addresses(state).stream()
-                .flatMap(address -> address.getCandidatesList().stream())
-                .filter(candidate -> nodes.contains(candidate.getNodeId()))
-                .map(Candidate::getDataPathAddress)
+                .filter(_ -> !addresses(state).isEmpty())
                 .distinct()
                 .toList();
     }
@@ -98,8 +94,7 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         }
         var fenced = fenced(state);
         return cutOff.stream()
-                .filter(node ->
-                        keepsPeers(node) && !fenced.contains(node.getStatus().getAddress()))
+                .filter(node -> keepsPeers(node) && !fenced.contains(node.getId()))
                 .toList();
     }
 

@@ -171,7 +171,7 @@ class LivingHomeTest {
     private void addFloatingAddress() {
         var address = FloatingAddress.newBuilder().setId("a").setUnsettledSince(Timestamps.of(Instant.EPOCH));
         address.getSpecBuilder().setName("web");
-        address.addCandidatesBuilder().setNodeId(home).setDataPathAddress("192.0.2.1");
+        address.addCandidatesBuilder().setNodeId(home);
         simulation.replace(cluster.state().cluster().orElseThrow().toBuilder()
                 .addFloatingAddresses(address)
                 .build());
@@ -186,7 +186,7 @@ class LivingHomeTest {
         assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
 
         simulation.replace(Fences.withState(old(), TaskFence.State.CONFIRMED));
-        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly("192.0.2.1");
+        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home);
         simulation.nodeState(home, NodeState.NODE_READY);
         assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.FloatingAddress;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.Peer;
@@ -38,7 +39,10 @@ final class SessionMessages {
                 message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
             }
         });
-        return message.addAllFencedCandidates(AddressCandidates.fenced(state)).build();
+        AddressCandidates.fenced(state).stream()
+                .flatMap(id -> state.node(id).stream())
+                .forEach(node -> message.addFencedHosts(node.getStatus().getAddress()));
+        return message.build();
     }
 
     /** One agent's message: the common part, made from the same state, and the agent's own part. */
@@ -51,9 +55,19 @@ final class SessionMessages {
         AddressCandidates.addresses(state).stream()
                 .filter(address -> address.getCandidatesList().stream()
                         .anyMatch(one -> one.getNodeId().equals(nodeId)))
-                .forEach(address ->
-                        message.addFloatingAddresses(address.toBuilder().clearUnsettledSince()));
+                .forEach(address -> message.addFloatingAddresses(forCandidates(state, address)));
         return message.build();
+    }
+
+    /** No connection is passed on to a fenced node, because it may lead to the replaced task. */
+    private static FloatingAddress.Builder forCandidates(ClusterState state, FloatingAddress address) {
+        var fenced = AddressCandidates.fenced(state);
+        return address.toBuilder()
+                .clearUnsettledSince()
+                .clearFormerHolders()
+                .addAllFormerHolders(address.getFormerHoldersList().stream()
+                        .filter(former -> !fenced.contains(former.getNodeId()))
+                        .toList());
     }
 
     /** The nodes whose own part the update may change. */

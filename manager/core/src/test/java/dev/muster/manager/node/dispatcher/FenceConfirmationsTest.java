@@ -3,6 +3,7 @@ package dev.muster.manager.node.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.FloatingAddress;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
@@ -37,5 +38,28 @@ class FenceConfirmationsTest {
 
         fixture.agent("node3");
         assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.CONFIRMED);
+    }
+
+    @Test
+    void candidatesLearnOfAConfirmedFenceAndPassNoConnectionsToItsHost() {
+        var address = FloatingAddress.newBuilder().setId("a");
+        address.addCandidatesBuilder().setNodeId("node2");
+        address.addFormerHoldersBuilder().setNodeId("node1");
+        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
+                .setFeatureLevel(FeatureLevel.V0_3_0)
+                .addFloatingAddresses(address)
+                .build());
+        cluster.node(
+                "node1",
+                node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN).setAddress("192.168.0.1"));
+        var peer = fixture.agent("node2");
+        assertThat(peer.stream.sent.getLast().getFloatingAddresses(0).getFormerHoldersCount())
+                .isOne();
+
+        cluster.task("web1", task -> task.getFenceBuilder().setState(TaskFence.State.CONFIRMED));
+        peer.take();
+        assertThat(peer.stream.sent.getLast().getFencedHostsList()).containsExactly("192.168.0.1");
+        assertThat(peer.stream.sent.getLast().getFloatingAddresses(0).getFormerHoldersList())
+                .isEmpty();
     }
 }
