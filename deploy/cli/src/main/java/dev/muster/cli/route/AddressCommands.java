@@ -112,7 +112,7 @@ public final class AddressCommands {
         var spec = status.getSpec();
         return spec.getName()
                 + (spec.getAddressesCount() == 0 ? "" : " (" + String.join(", ", spec.getAddressesList()) + ")")
-                + " is held by " + names(status.getHoldersList(), "no node") + ". Standby: "
+                + " is held by " + names(status.getHoldersList(), "no connected node") + ". Standby: "
                 + names(status.getStandbysList(), "none") + ".";
     }
 
