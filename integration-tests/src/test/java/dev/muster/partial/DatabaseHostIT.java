@@ -193,13 +193,13 @@ class DatabaseHostIT {
         assertThat(promotion.ok() + promotion.err())
                 .contains("switch that host off", "until now")
                 .doesNotContain("not all nodes");
+        awaitFenced(true);
         awaitWrites();
         assertThat(cluster.type(2, "docker ps -qf name=shop_db").lines()).hasSize(1);
         assertOneWriter();
         assertThat(type("muster status").out())
                 .contains("A replaced task of shop_db may still run there")
                 .doesNotContain("Its tasks run on other nodes", "loses packets");
-        awaitFenced(true);
     }
 
     @Test
@@ -222,7 +222,8 @@ class DatabaseHostIT {
     private void awaitFenced(boolean fenced) {
         Eventually.within(
                 SOON,
-                () -> assertThat(cluster.type(2, "cat /run/muster/addresses/*.penalty").lines())
+                () -> assertThat(cluster.type(2, "cat /run/muster/addresses/*.penalty")
+                                .lines())
                         .containsExactly(fenced ? "-254" : "0"));
     }
 

@@ -14,7 +14,6 @@ import dev.muster.api.Task;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -30,10 +29,10 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         return state.cluster().map(Cluster::getFloatingAddressesList).orElse(List.of());
     }
 
-    /** The nodes that must serve no floating address: they are down, and may still run a task whose successor can start. */
+    /** The nodes that must serve no floating address: they are down, and may still run a replaced task. */
     public static List<String> fenced(ClusterState state) {
         return state.taskQueries().fencedTasks().stream()
-                .filter(task -> !Fences.isPending(task) && NodeEligibility.isDown(state.node(task.getNodeId())))
+                .filter(task -> NodeEligibility.isDown(state.node(task.getNodeId())))
                 .map(Task::getNodeId)
                 .filter(_ -> !addresses(state).isEmpty())
                 .distinct()

@@ -178,14 +178,17 @@ class LivingHomeTest {
     }
 
     @Test
-    void aCandidateIsFencedWhileItIsDownAndASuccessorMayRun() {
+    void aCandidateIsFencedWhileItIsDown() {
         cutOff(false);
+        addFloatingAddress();
+        assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
+        assertThat(Fences.fenced(
+                        cluster.state(), old().toBuilder().clearNetworks().build(), simulation.now()))
+                .matches(Fences::isPending);
+
         call("restore", true);
         cluster.succeed();
         addFloatingAddress();
-        assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
-
-        simulation.replace(Fences.withState(old(), TaskFence.State.CONFIRMED));
         assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home);
         simulation.nodeState(home, NodeState.NODE_READY);
         assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();

@@ -8,6 +8,7 @@ import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -32,9 +33,21 @@ public final class Fences {
                 .anyMatch(network -> !network.getAddress().isEmpty());
         return task.toBuilder()
                 .setFence(TaskFence.newBuilder()
-                        .setState(onOverlay ? TaskFence.State.PENDING : TaskFence.State.CONFIRMED)
+                        .setState(
+                                onOverlay || mayServeAddress(state, task)
+                                        ? TaskFence.State.PENDING
+                                        : TaskFence.State.CONFIRMED)
                         .setSince(Timestamps.of(now)))
                 .build();
+    }
+
+    /** Whether clients may still reach the task through a floating address: its node is down, but the host runs. */
+    public static boolean mayServeAddress(ClusterState state, Task task) {
+        return state.cluster().stream()
+                        .flatMap(cluster -> cluster.getFloatingAddressesList().stream())
+                        .flatMap(address -> address.getCandidatesList().stream())
+                        .anyMatch(candidate -> candidate.getNodeId().equals(task.getNodeId()))
+                && HostAnswers.of(state, task.getNodeId()).isAlive();
     }
 
     /** The same, and it asks for a new task unless this one was told to stop. */

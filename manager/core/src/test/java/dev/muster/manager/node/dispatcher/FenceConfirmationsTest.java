@@ -7,6 +7,8 @@ import dev.muster.api.FloatingAddress;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
+import dev.muster.api.Timestamps;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FenceConfirmationsTest {
@@ -41,9 +43,10 @@ class FenceConfirmationsTest {
     }
 
     @Test
-    void candidatesLearnOfAConfirmedFenceAndPassNoConnectionsToItsHost() {
+    void aRunningHostGetsNoConnectionsAndSomeTimeToGiveUpItsAddresses() {
         var address = FloatingAddress.newBuilder().setId("a");
         address.addCandidatesBuilder().setNodeId("node2");
+        address.addCandidatesBuilder().setNodeId("node1");
         address.addFormerHoldersBuilder().setNodeId("node1");
         cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
                 .setFeatureLevel(FeatureLevel.V0_3_0)
@@ -56,8 +59,22 @@ class FenceConfirmationsTest {
         assertThat(peer.stream.sent.getLast().getFloatingAddresses(0).getFormerHoldersCount())
                 .isOne();
 
-        cluster.task("web1", task -> task.getFenceBuilder().setState(TaskFence.State.CONFIRMED));
-        peer.take();
+        var other = fixture.agent("node3");
+        cluster.node(
+                "node2",
+                node -> node.getDescriptionBuilder()
+                        .getNetworkBuilder()
+                        .getPeersBuilder()
+                        .addAnswering("node1"));
+        cluster.task("web1", task -> task.getFenceBuilder().setSince(Timestamps.of(Cluster3.NOW)));
+        for (var agent : List.of(peer, other)) {
+            agent.take();
+            agent.acknowledge();
+        }
+        fixture.clockSeconds.addAndGet(9);
+        assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.PENDING);
+        fixture.clockSeconds.incrementAndGet();
+        assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.CONFIRMED);
         assertThat(peer.stream.sent.getLast().getFencedHostsList()).containsExactly("192.168.0.1");
         assertThat(peer.stream.sent.getLast().getFloatingAddresses(0).getFormerHoldersList())
                 .isEmpty();
