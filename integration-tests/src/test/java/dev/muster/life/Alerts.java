@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class Alerts {
     private static final long MAX_SILENT_SECONDS = 60;
     private static final long MICROS = 1_000_000;
-    private static final Pattern MESSAGE =
-            Pattern.compile("(\\d+) (Resolved: )?((?:Node|Service|Route|Stack|Volume) \\S+|\\S+ \\S+).*");
+    private static final Pattern MESSAGE = Pattern.compile(
+            "(\\d+) (Resolved: )?(?:No longer failing: )?((?:Node|Service|Route|Stack|Volume) \\S+|\\S+ \\S+).*");
 
     /** A line that the receiver has got, at a second since 1970. */
     private record Message(long at, boolean resolves, String subject, String text) {}
@@ -172,6 +172,7 @@ final class Alerts {
         for (var message : messages.subList(checkedMessages, messages.size())) {
             life.note("    told: " + message.text());
             assertThat(message.resolves()
+                            || message.text().contains("No longer failing: ")
                             || Stream.concat(causes.stream(), earlierCauses.stream())
                                     .anyMatch(message.subject()::startsWith))
                     .as("a cause of the message %s", message.text())
