@@ -238,9 +238,9 @@ class SharedImagesIT {
         Eventually.within(SOON, () -> assertThat(files(3)).isNotEmpty().isEqualTo(files(1)));
         var before = files(3);
         cluster.host("poweroff", 3);
-        Eventually.within(
-                SOON, () -> cluster.type(1, "docker node demote node-3").ok());
-        Eventually.within(SOON, () -> assertThat(swarm.managers(1)).hasSize(2));
+        Eventually.within(SOON, () -> assertThat(swarm.managers(1)).containsExactly(1, 2));
+        cluster.type(1, "docker node demote node-3").ok();
+        Eventually.within(SOON, () -> assertThat(swarm.nodes(1)).contains("node-3 Down"));
 
         cluster.host("start", 3);
         swarm.awaitWorker(SOON, 3);
