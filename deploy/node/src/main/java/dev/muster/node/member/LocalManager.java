@@ -1,8 +1,6 @@
 package dev.muster.node.member;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.Node;
-import dev.muster.api.NodeRole;
 import dev.muster.dial.Outbound;
 import dev.muster.host.DurationText;
 import dev.muster.manager.ManagerConfig;
@@ -17,7 +15,6 @@ import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.assembly.recovery.ManagerRecovery;
 import dev.muster.manager.assembly.recovery.TemporaryCertificate;
 import dev.muster.manager.consensus.peer.MissingQuorum;
-import dev.muster.manager.consensus.raft.MemberId;
 import dev.muster.node.backup.ResticRepositories;
 import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;
@@ -315,11 +312,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     /** Only a demotion that this manager has seen was checked against its shared images. Otherwise they may be the last copies. */
     @Override
     public void end() {
-        boolean sawDemotion = node().flatMap(manager -> manager.states()
-                        .current()
-                        .node(manager.member().nodeId())
-                        .filter(own -> isDemoted(own, manager.member())))
-                .isPresent();
+        boolean sawDemotion = node().filter(ManagerNode::sawDemotion).isPresent();
         close();
         erase();
         if (sawDemotion) {
@@ -329,12 +322,6 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         }
         superseded = null;
         failure = "";
-    }
-
-    /** The role alone proves nothing: without a leader, the state may be a snapshot from before the promotion. */
-    static boolean isDemoted(Node own, MemberId member) {
-        return own.getSpec().getRole() == NodeRole.ROLE_WORKER
-                && own.getManagerStatus().getRaftMemberId().equals(member.text());
     }
 
     private void failed(Throwable cause) {

@@ -21,7 +21,6 @@ import dev.muster.manager.consensus.peer.UsageLink;
 import dev.muster.manager.consensus.raft.BackupFile;
 import dev.muster.manager.consensus.raft.KeyRing;
 import dev.muster.manager.consensus.raft.MemberFile;
-import dev.muster.manager.consensus.raft.MemberId;
 import dev.muster.manager.consensus.raft.RaftNode;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.log.LogSource;
@@ -309,8 +308,10 @@ public final class ManagerNode implements AutoCloseable {
         return states;
     }
 
-    public MemberId member() {
-        return raft.self();
+    /** Whether its own demotion has reached this manager's state. */
+    public boolean sawDemotion() {
+        var self = raft.self();
+        return states.current().node(self.nodeId()).filter(self::isDemoted).isPresent();
     }
 
     /** The term in which this manager leads, with its loops and their reasons; empty while another leads. */

@@ -1,6 +1,8 @@
 package dev.muster.manager.consensus.raft;
 
 import dev.muster.api.Ids;
+import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
 import java.util.random.RandomGenerator;
 
 /**
@@ -32,6 +34,12 @@ public record MemberId(String nodeId, String log) {
             throw new IllegalArgumentException("'" + text + "' is not a member ID: expected NODE.LOG");
         }
         return new MemberId(text.substring(0, between), text.substring(between + 1));
+    }
+
+    /** The role alone proves nothing: without a leader, the node may come from a snapshot from before the promotion. */
+    public boolean isDemoted(Node node) {
+        return node.getSpec().getRole() == NodeRole.ROLE_WORKER
+                && node.getManagerStatus().getRaftMemberId().equals(text());
     }
 
     public String text() {

@@ -1,14 +1,13 @@
-package dev.muster.node.member;
+package dev.muster.manager.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
-import dev.muster.manager.consensus.raft.MemberId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LocalManagerTest {
+class MemberIdTest {
     /** The first two are snapshots from before the promotion. */
     @ParameterizedTest
     @CsvSource({
@@ -21,7 +20,6 @@ class LocalManagerTest {
         var node = Node.newBuilder();
         node.getSpecBuilder().setRole(role);
         node.getManagerStatusBuilder().setRaftMemberId(member);
-        assertThat(LocalManager.isDemoted(node.build(), new MemberId("n1", "log")))
-                .isEqualTo(expected);
+        assertThat(new MemberId("n1", "log").isDemoted(node.build())).isEqualTo(expected);
     }
 }
