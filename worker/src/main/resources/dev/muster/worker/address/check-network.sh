@@ -14,7 +14,7 @@ probe() {
     echo "$1 ${BASH_REMATCH[1]:-0}"
 }
 
-# A peer refuses a ping of this size if this host has a fenced task. The mark stays after that peer has failed.
+# A peer refuses a ping of this size if this host may lead to a fenced task. The mark stays after that peer has failed.
 ask_if_fenced() {
     if [[ $(ping -n -c 1 -s 73 -W 1 "$1" 2>/dev/null) == *"From $1 "*"Net Prohibited"* ]]; then : >"$fenced"; fi
 }

@@ -10,14 +10,14 @@ import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.ProbeRing;
-import dev.muster.api.Task;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
-import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.FenceGaps;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The candidates of one floating address, as their nodes describe themselves. Pure. */
 public record AddressCandidates(ClusterState state, FloatingAddress address) {
@@ -29,12 +29,14 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         return state.cluster().map(Cluster::getFloatingAddressesList).orElse(List.of());
     }
 
-    /** The nodes that must serve no floating address: they are down, and may still run a replaced task. */
+    /** The nodes that must serve no floating address: they are down, and may still lead to a replaced task. */
     public static List<String> fenced(ClusterState state) {
         return state.taskQueries().fencedTasks().stream()
-                .filter(task -> NodeEligibility.isDown(state.node(task.getNodeId())))
-                .map(Task::getNodeId)
                 .filter(_ -> !addresses(state).isEmpty())
+                .flatMap(
+                        task -> Stream.concat(state.node(task.getNodeId()).stream(), FenceGaps.candidates(state, task)))
+                .filter(AddressCandidates::isDown)
+                .map(Node::getId)
                 .distinct()
                 .toList();
     }

@@ -14,7 +14,6 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
-import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
@@ -243,9 +242,8 @@ public final class OperationStep {
             }
             if (Fences.isPending(task)) {
                 title = Fences.title(state, task.getNodeId());
-            } else if (task.getFence().getState() == TaskFence.State.OVERDUE) {
-                next.setWarning("not all nodes have confirmed that they refuse the old task: make sure that "
-                        + NodeName.of(state, task.getNodeId()) + " is switched off");
+            } else if (task.hasFence()) {
+                Fences.warning(state, task).ifPresent(next::setWarning);
             }
             waits |= Fences.isPending(task) || !TaskStates.stopRequested(task) || !Fences.isAbandoned(state, task);
         }

@@ -17,7 +17,6 @@ import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
-import dev.muster.api.TaskFence;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.address.AddressCandidates;
@@ -112,7 +111,7 @@ class LivingHomeTest {
         assertThat(old()).matches(Fences::isPending);
         assertThat(cluster.task("db").getNodeId()).isEmpty();
 
-        simulation.replace(Fences.withState(old(), TaskFence.State.CONFIRMED));
+        simulation.replace(Fences.confirmed(old(), simulation.now()));
         cluster.succeed();
         assertThat(cluster.task("db")).matches(TaskStates::runs);
         assertThat(status()).contains("A replaced task of db may still run there", "The connected nodes refuse");
@@ -168,10 +167,10 @@ class LivingHomeTest {
         assertThat(old()).matches(task -> TaskStates.stopRequested(task) && !task.hasFence());
     }
 
-    private void addFloatingAddress() {
+    private void addFloatingAddress(String candidate) {
         var address = FloatingAddress.newBuilder().setId("a").setUnsettledSince(Timestamps.of(Instant.EPOCH));
         address.getSpecBuilder().setName("web");
-        address.addCandidatesBuilder().setNodeId(home);
+        address.addCandidatesBuilder().setNodeId(candidate);
         simulation.replace(cluster.state().cluster().orElseThrow().toBuilder()
                 .addFloatingAddresses(address)
                 .build());
@@ -180,7 +179,7 @@ class LivingHomeTest {
     @Test
     void aCandidateIsFencedWhileItIsDown() {
         cutOff(false);
-        addFloatingAddress();
+        addFloatingAddress(home);
         assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
         assertThat(Fences.fenced(
                         cluster.state(), old().toBuilder().clearNetworks().build(), simulation.now()))
@@ -188,16 +187,69 @@ class LivingHomeTest {
 
         call("restore", true);
         cluster.succeed();
-        addFloatingAddress();
+        addFloatingAddress(home);
         assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home);
         simulation.nodeState(home, NodeState.NODE_READY);
         assertThat(AddressCandidates.fenced(cluster.state())).isEmpty();
     }
 
+    /** The home is cut off, and its promotion waits for the fence. Returns the node that is neither home nor standby. */
+    private String beginFence() {
+        cutOff(true);
+        call("promote", true);
+        cluster.succeed();
+        return cluster.other(home, cluster.volume("data").getStandby().getNodeId());
+    }
+
+    private void loseDaemon(String nodeId) {
+        addFloatingAddress(nodeId);
+        simulation.nodeState(nodeId, NodeState.NODE_DOWN);
+        simulation.node(cluster.other(home, nodeId), node -> {
+            node.getDescriptionBuilder()
+                    .getNetworkBuilder()
+                    .getPeersBuilder()
+                    .addAnswering(home)
+                    .addAnswering(nodeId);
+            return node;
+        });
+    }
+
+    @Test
+    void aRunningNodeThatHasMissedTheFenceIsNamedAndServesNoAddress() {
+        var deaf = beginFence();
+        var late = Timestamps.instant(old().getFence().getSince()).plusSeconds(25);
+        cluster.run(Duration.between(simulation.now(), late));
+        loseDaemon(deaf);
+        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home, deaf);
+        cluster.run(Duration.ofSeconds(9));
+        assertThat(old()).as("it gets its time to give up the address").matches(Fences::isPending);
+
+        simulation.replace(Fences.confirmed(old(), simulation.now()));
+        cluster.succeed();
+        var warning = "published ports of " + deaf + ", which is down too, may still reach the old task";
+        assertThat(cluster.state().operations().values())
+                .anyMatch(operation -> operation.getWarning().contains(warning));
+        assertThat(status()).contains(warning);
+
+        simulation.nodeState(deaf, NodeState.NODE_READY);
+        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home);
+        assertThat(status()).doesNotContain(warning);
+    }
+
+    @Test
+    void aNodeThatGoesDownAfterItHasAppliedTheFenceKeepsItsAddress() {
+        var other = beginFence();
+        assertStartsAfterTheFence();
+        cluster.run(Duration.ofSeconds(1));
+        loseDaemon(other);
+        assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home);
+        assertThat(status()).doesNotContain("down too");
+    }
+
     @Test
     void aHostThatRunsMayHoldAFloatingAddress() {
         cutOff(false);
-        addFloatingAddress();
+        addFloatingAddress(home);
 
         assertThat(Health.NONE
                         .next(cluster.state(), UsageView.NOTHING, simulation.now())

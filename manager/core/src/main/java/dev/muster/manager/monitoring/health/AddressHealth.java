@@ -8,7 +8,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.address.AddressCandidates;
 import dev.muster.manager.address.AddressStatuses;
 import dev.muster.manager.service.placement.HostAnswers;
-import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,11 +45,10 @@ final class AddressHealth {
         if (status.getHoldersCount() == 0) {
             var running = status.getStandbysList().stream()
                     .filter(node -> HostAnswers.of(state, node.getId()).isAlive())
-                    .map(
-                            node -> " " + node.getHostname() + " is down, but its host is running, "
-                                    + (Fences.describe(state, node.getId()).isEmpty()
-                                            ? "and may hold it."
-                                            : "with a replaced task. It gives the address up if it reaches a manager or candidate."))
+                    .map(node -> " " + node.getHostname() + " is down, but its host is running, "
+                            + (AddressCandidates.fenced(state).contains(node.getId())
+                                    ? "and may lead to a replaced task. It gives the address up if it reaches a manager or candidate."
+                                    : "and may hold it."))
                     .collect(Collectors.joining());
             return Optional.of(problem.apply(Mark.BAD, running.isEmpty() ? "is held by no node" : "has no known holder")
                             .setWhy((why.isEmpty() ? "No candidate that is connected has taken it." : why) + running)

@@ -2,11 +2,11 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
-import dev.muster.api.TaskFence;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.FenceGaps;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -38,11 +38,11 @@ public final class FenceReconciler implements ControlLoop {
                 .forEach(task -> changed.put(task.getId(), Fences.fenced(state, task, now)));
         var deadlines = new TreeSet<Instant>();
         for (var task : state.taskQueries().fencedTasks()) {
-            var deadline = Timestamps.instant(task.getFence().getSince()).plus(TIMEOUT);
+            var deadline = deadline(state, task);
             if (Fences.isPending(task) && deadline.isAfter(now)) {
                 deadlines.add(deadline);
             } else if (Fences.isPending(task)) {
-                changed.put(task.getId(), Fences.withState(task, TaskFence.State.OVERDUE));
+                changed.put(task.getId(), Fences.overdue(task));
             }
         }
         return new Decision(
@@ -51,6 +51,14 @@ public final class FenceReconciler implements ControlLoop {
                                 new ChangeSetBuilder(now, name()).update(task).build())
                         .toList(),
                 deadlines.stream().findFirst());
+    }
+
+    /** A candidate that goes down late in the wait still gets its time to give up its floating addresses. */
+    private static Instant deadline(ClusterState state, Task task) {
+        var timeout = Timestamps.instant(task.getFence().getSince()).plus(TIMEOUT);
+        return FenceGaps.addressesReleased(state, task)
+                .filter(released -> released.isAfter(timeout) && released.isBefore(timeout.plus(TIMEOUT)))
+                .orElse(timeout);
     }
 
     private static Stream<Task> candidates(ClusterState state, Touched touched) {

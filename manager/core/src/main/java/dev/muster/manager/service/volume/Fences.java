@@ -8,13 +8,13 @@ import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,25 +29,17 @@ public final class Fences {
         if (!canFence(state, task)) {
             return task;
         }
-        boolean onOverlay = task.getNetworksList().stream()
-                .anyMatch(network -> !network.getAddress().isEmpty());
-        return task.toBuilder()
-                .setFence(TaskFence.newBuilder()
-                        .setState(
-                                onOverlay || mayServeAddress(state, task)
-                                        ? TaskFence.State.PENDING
-                                        : TaskFence.State.CONFIRMED)
-                        .setSince(Timestamps.of(now)))
+        var pending = task.toBuilder()
+                .setFence(TaskFence.newBuilder().setSince(Timestamps.of(now)))
                 .build();
+        return isOnOverlay(task) || FenceGaps.addressesReleased(state, pending).isPresent()
+                ? pending
+                : confirmed(pending, now);
     }
 
-    /** Whether clients may still reach the task through a floating address: its node is down, but the host runs. */
-    public static boolean mayServeAddress(ClusterState state, Task task) {
-        return state.cluster().stream()
-                        .flatMap(cluster -> cluster.getFloatingAddressesList().stream())
-                        .flatMap(address -> address.getCandidatesList().stream())
-                        .anyMatch(candidate -> candidate.getNodeId().equals(task.getNodeId()))
-                && HostAnswers.of(state, task.getNodeId()).isAlive();
+    static boolean isOnOverlay(Task task) {
+        return task.getNetworksList().stream()
+                .anyMatch(network -> !network.getAddress().isEmpty());
     }
 
     /** The same, and it asks for a new task unless this one was told to stop. */
@@ -88,9 +80,16 @@ public final class Fences {
                 && state.featureLevel() >= FeatureLevel.V0_3_0;
     }
 
-    public static Task withState(Task task, TaskFence.State next) {
+    public static Task confirmed(Task task, Instant now) {
+        var fence = task.getFence().toBuilder().setState(TaskFence.State.CONFIRMED);
         return task.toBuilder()
-                .setFence(task.getFence().toBuilder().setState(next))
+                .setFence(fence.setConfirmedAt(Timestamps.of(now)))
+                .build();
+    }
+
+    public static Task overdue(Task task) {
+        return task.toBuilder()
+                .setFence(task.getFence().toBuilder().setState(TaskFence.State.OVERDUE))
                 .build();
     }
 
@@ -135,6 +134,14 @@ public final class Fences {
         return "other nodes to refuse the old task on " + NodeName.of(state, nodeId);
     }
 
+    /** Why clients may still reach the task through other nodes, now that its successor starts. */
+    public static Optional<String> warning(ClusterState state, Task task) {
+        var gap = task.getFence().getState() == TaskFence.State.OVERDUE
+                ? Optional.of("not all nodes have confirmed that they refuse the old task")
+                : FenceGaps.warning(state, List.of(task));
+        return gap.map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId()) + " is switched off");
+    }
+
     /** Sentences about the fenced tasks of a node that have not ended. Empty if there are none. */
     public static String describe(ClusterState state, String nodeId) {
         var fenced = state.taskQueries().fencedTasks().stream()
@@ -148,7 +155,10 @@ public final class Fences {
                 + " may still run there, so make sure that the host is switched off. "
                 + (confirmed
                         ? "The connected nodes refuse its overlay traffic."
-                        : "Not all nodes have confirmed that they refuse its traffic.");
+                        : "Not all nodes have confirmed that they refuse its traffic.")
+                + FenceGaps.warning(state, fenced)
+                        .map(gap -> " " + Words.sentence(gap))
+                        .orElse("");
     }
 
     /** The names of the tasks' services, for users. */
