@@ -241,9 +241,11 @@ public final class NodeHealth {
     }
 
     public static long answeringManagers(ClusterState state) {
-        return state.managers().values().stream()
-                .filter(node -> node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
-                .count();
+        return state.managers().values().stream().filter(NodeHealth::answers).count();
+    }
+
+    private static boolean answers(Node manager) {
+        return manager.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
     }
 
     /** A cluster that has never had three managers has never been able to lose one, so that is no news. */
@@ -254,6 +256,7 @@ public final class NodeHealth {
             return Optional.empty();
         }
         var since = state.managers().values().stream()
+                .filter(node -> answering == all || !answers(node))
                 .map(node -> node.getMeta().getUpdatedAt())
                 .max(Comparator.comparing(Timestamps::instant))
                 .orElse(cluster.getMeta().getUpdatedAt());

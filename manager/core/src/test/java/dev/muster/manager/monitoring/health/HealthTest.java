@@ -212,6 +212,12 @@ class HealthTest {
         assertThat(after(1))
                 .containsExactly(
                         "WARNING node3 is unreachable as a manager", "WARNING The cluster cannot lose another manager");
+        var lostAt = cluster.state().node("node3").orElseThrow().getMeta().getUpdatedAt();
+        cluster.node(
+                "node1",
+                node -> node.setDescription(node.getDescription().toBuilder().setHostname("other")));
+        after(1);
+        assertThat(health.problems()).extracting(HealthProblem::getSince).containsOnly(lostAt);
         cluster.node("node3", Node.Builder::clearManagerStatus);
         assertThat(after(1)).containsExactly("WARNING The cluster cannot lose another manager");
         cluster.control()
