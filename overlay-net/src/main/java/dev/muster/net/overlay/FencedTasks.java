@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Drops the packets of a network's fenced tasks, and ends the connections to them. The overlay calls this class under its lock. */
 final class FencedTasks {
+    private static final System.Logger LOG = System.getLogger(FencedTasks.class.getName());
+
     private final NetworkNamespace network;
 
     /** Null: those of an earlier daemon. */
@@ -39,5 +41,10 @@ final class FencedTasks {
         // Their clients' next packets are then refused, so they connect again.
         (tables.ingress() ? host : network).run(() -> Connections.forgetStreams(fenced));
         inForce = fenced;
+        LOG.log(
+                System.Logger.Level.INFO,
+                "network {0}: {1}",
+                tables.name(),
+                fenced.isEmpty() ? "no task is fenced any more" : "refusing the replaced tasks at " + fenced);
     }
 }
