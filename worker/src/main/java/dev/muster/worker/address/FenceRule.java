@@ -6,8 +6,8 @@ import dev.muster.net.repair.KernelErrors;
 import java.util.List;
 
 /**
- * Tells fenced candidates to give up their addresses. They have no session, and maybe no daemon. So their {@code
- * check-network.sh} asks with a ping of a special size, which this nftables rule refuses. Thread-safe.
+ * Tells candidates that may lead to a fenced task to give up their addresses. They have no session, and maybe no daemon. So
+ * their {@code check-network.sh} asks with a ping of a special size, which this nftables rule refuses. Thread-safe.
  */
 final class FenceRule {
     /** The script's 73 bytes, with the headers. */

@@ -29,15 +29,27 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         return state.cluster().map(Cluster::getFloatingAddressesList).orElse(List.of());
     }
 
-    /** The nodes that must serve no floating address: they are down, and may still lead to a replaced task. */
-    public static List<String> fenced(ClusterState state) {
+    /**
+     * The nodes that must serve no floating address while they have no session, because they may lead to a replaced task.
+     * A node can be without one for a minute before it is down.
+     */
+    public static List<String> fencedWithoutSession(ClusterState state) {
+        if (addresses(state).isEmpty()) {
+            return List.of();
+        }
         return state.taskQueries().fencedTasks().stream()
-                .filter(_ -> !addresses(state).isEmpty())
-                .flatMap(
-                        task -> Stream.concat(state.node(task.getNodeId()).stream(), FenceGaps.candidates(state, task)))
-                .filter(AddressCandidates::isDown)
+                .flatMap(task -> Stream.concat(
+                        state.node(task.getNodeId()).filter(AddressCandidates::isDown).stream(),
+                        FenceGaps.candidates(state, task)))
                 .map(Node::getId)
                 .distinct()
+                .toList();
+    }
+
+    /** Those of them that are down. */
+    public static List<String> fenced(ClusterState state) {
+        return fencedWithoutSession(state).stream()
+                .filter(id -> state.node(id).filter(AddressCandidates::isDown).isPresent())
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Proposer;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The agents of all nodes that are up. A task is prepared immediately, runs after its start time, and stops after its
@@ -89,6 +91,11 @@ public final class ToyAgents {
                                 .build())
                         .accepted();
                 since.put(task.getId(), now);
+            } else if (fenceTimeout(task).filter(at -> !at.isAfter(now)).isPresent()) {
+                acted |= proposer.propose(new ChangeSetBuilder(now, "dispatcher")
+                                .update(Fences.overdue(task))
+                                .build())
+                        .accepted();
             }
         }
         return acted;
@@ -97,9 +104,16 @@ public final class ToyAgents {
     /** When the next thing happens if nobody does anything. */
     Optional<Instant> nextEvent(ClusterState state) {
         return state.tasks().values().stream()
-                .map(task -> due(state, task))
+                .flatMap(task -> Stream.of(due(state, task), fenceTimeout(task)))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
+    }
+
+    /** These agents confirm no fence, so a dispatcher would end the wait. */
+    private static Optional<Instant> fenceTimeout(Task task) {
+        return Fences.isPending(task)
+                ? Optional.of(Timestamps.instant(task.getFence().getSince()).plusSeconds(30))
+                : Optional.empty();
     }
 
     private Optional<TaskState> next(ClusterState state, Task task, Instant now) {

@@ -217,12 +217,8 @@ class LivingHomeTest {
     @Test
     void aRunningNodeThatHasMissedTheFenceIsNamedAndServesNoAddress() {
         var deaf = beginFence();
-        var late = Timestamps.instant(old().getFence().getSince()).plusSeconds(25);
-        cluster.run(Duration.between(simulation.now(), late));
         loseDaemon(deaf);
         assertThat(AddressCandidates.fenced(cluster.state())).containsExactly(home, deaf);
-        cluster.run(Duration.ofSeconds(9));
-        assertThat(old()).as("it gets its time to give up the address").matches(Fences::isPending);
 
         simulation.replace(Fences.confirmed(old(), simulation.now()));
         cluster.succeed();

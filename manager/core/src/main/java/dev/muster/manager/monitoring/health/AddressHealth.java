@@ -52,7 +52,10 @@ final class AddressHealth {
                     .collect(Collectors.joining());
             return Optional.of(problem.apply(Mark.BAD, running.isEmpty() ? "is held by no node" : "has no known holder")
                             .setWhy((why.isEmpty() ? "No candidate that is connected has taken it." : why) + running)
-                            .setFix("Check the candidates' hosts. keepalived logs to their system log.")
+                            .setFix(
+                                    running.isEmpty()
+                                            ? "Check the candidates' hosts. keepalived logs to their system log."
+                                            : "Start musterd on a candidate, or repair its link to the managers. It takes the address about 15 seconds later.")
                             .build())
                     .filter(_ -> lasts.compareTo(WITHOUT_HOLDER) >= 0);
         }

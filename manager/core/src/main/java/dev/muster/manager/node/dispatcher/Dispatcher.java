@@ -96,7 +96,7 @@ final class Dispatcher implements AutoCloseable {
         this.tables = new NetworkTables(seen);
         this.nanoTime = nanoTime;
         this.idleFeeds = new IdleFeeds(nanoTime);
-        this.fences = new FenceConfirmations(states, proposer, clock);
+        this.fences = new FenceConfirmations(states, proposer, clock, nanoTime);
         this.random = random;
         this.leader = leader;
         this.generations = new Generations(seen.epoch(), term);

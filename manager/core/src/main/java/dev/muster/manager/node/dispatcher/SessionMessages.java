@@ -39,7 +39,7 @@ final class SessionMessages {
                 message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
             }
         });
-        AddressCandidates.fenced(state).stream()
+        AddressCandidates.fencedWithoutSession(state).stream()
                 .flatMap(id -> state.node(id).stream())
                 .forEach(node -> message.addFencedHosts(node.getStatus().getAddress()));
         return message.build();
@@ -88,6 +88,8 @@ final class SessionMessages {
         return update.touched().touches(Kind.KIND_CLUSTER)
                 || update.touched().ids(Kind.KIND_NODE).stream()
                         .anyMatch(id -> isManager(update.before(), id) || isManager(update.after(), id))
+                || !AddressCandidates.fencedWithoutSession(update.before())
+                        .equals(AddressCandidates.fencedWithoutSession(update.after()))
                 || !AddressCandidates.fenced(update.before()).equals(AddressCandidates.fenced(update.after()));
     }
 

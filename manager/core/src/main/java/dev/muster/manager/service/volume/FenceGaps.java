@@ -8,31 +8,27 @@ import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A node that is down applies no fence. While its host runs, clients may reach a fenced task through it. Pure. */
+/** A node without a session applies no fence. While its host runs, clients may reach a fenced task through it. Pure. */
 public final class FenceGaps {
-    /** A host needs up to two rounds of pings to give up its floating addresses, and cannot confirm that. */
-    private static final Duration ADDRESS_RELEASE = Duration.ofSeconds(10);
-
     private FenceGaps() {}
 
-    /** Whether the node is down, and has the fenced task or has missed its fence. */
-    public static boolean leadsTo(Node node, Task task) {
-        if (node.getStatus().getState() != NodeState.NODE_DOWN) {
-            return false;
+    /** Whether the node has the fenced task and is down, or is not known to have applied the fence. */
+    private static boolean leadsTo(Node node, Task task) {
+        if (node.getId().equals(task.getNodeId())) {
+            return isDown(node);
         }
         var fence = task.getFence();
-        boolean applied = fence.hasConfirmedAt() && downSince(node).isAfter(Timestamps.instant(fence.getConfirmedAt()));
-        return node.getId().equals(task.getNodeId()) || (Fences.isOnOverlay(task) && !applied);
+        var downSince = Timestamps.instant(node.getStatus().getSince());
+        boolean applied = fence.hasConfirmedAt()
+                && (!isDown(node) || downSince.isAfter(Timestamps.instant(fence.getConfirmedAt())));
+        return Fences.isOnOverlay(task) && !applied;
     }
 
-    /** The candidates of all floating addresses that lead to the fenced task. */
+    /** The candidates of all floating addresses that may lead to the fenced task. */
     public static Stream<Node> candidates(ClusterState state, Task task) {
         return state.cluster().stream()
                 .flatMap(cluster -> cluster.getFloatingAddressesList().stream())
@@ -41,22 +37,19 @@ public final class FenceGaps {
                 .filter(node -> leadsTo(node, task));
     }
 
-    /** When the running ones among these will have given up their addresses. Empty if there are none. */
-    public static Optional<Instant> addressesReleased(ClusterState state, Task task) {
-        var fencedAt = Timestamps.instant(task.getFence().getSince());
-        return candidates(state, task)
-                .filter(node -> mayRun(state, node))
-                .flatMap(node -> Stream.of(fencedAt, downSince(node)))
-                .max(Comparator.naturalOrder())
-                .map(told -> told.plus(ADDRESS_RELEASE));
+    /** Whether one of them is down, but may be running. */
+    public static boolean mayServeAddress(ClusterState state, Task task) {
+        return candidates(state, task).anyMatch(node -> isDownButMayRun(state, node));
     }
 
     /** A clause about the other running hosts that lead to these tasks, which are all on one node. */
     public static Optional<String> warning(ClusterState state, Collection<Task> tasks) {
         var names = state.nodes().values().stream()
-                .filter(node -> tasks.stream()
-                        .anyMatch(task -> leadsTo(node, task) && !node.getId().equals(task.getNodeId())))
-                .filter(node -> mayRun(state, node))
+                .filter(node -> isDown(node)
+                        && tasks.stream()
+                                .anyMatch(task ->
+                                        leadsTo(node, task) && !node.getId().equals(task.getNodeId())))
+                .filter(node -> isDownButMayRun(state, node))
                 .map(node -> NodeName.of(state, node.getId()))
                 .sorted()
                 .toList();
@@ -66,12 +59,12 @@ public final class FenceGaps {
                         + (names.size() == 1 ? "is" : "are") + " down too, may still reach the old task");
     }
 
-    private static boolean mayRun(ClusterState state, Node node) {
+    private static boolean isDownButMayRun(ClusterState state, Node node) {
         var answers = HostAnswers.of(state, node.getId());
-        return answers.isAlive() || answers.pending();
+        return isDown(node) && (answers.isAlive() || answers.pending());
     }
 
-    private static Instant downSince(Node node) {
-        return Timestamps.instant(node.getStatus().getSince());
+    private static boolean isDown(Node node) {
+        return node.getStatus().getState() == NodeState.NODE_DOWN;
     }
 }

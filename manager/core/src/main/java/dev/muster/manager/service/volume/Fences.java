@@ -32,9 +32,7 @@ public final class Fences {
         var pending = task.toBuilder()
                 .setFence(TaskFence.newBuilder().setSince(Timestamps.of(now)))
                 .build();
-        return isOnOverlay(task) || FenceGaps.addressesReleased(state, pending).isPresent()
-                ? pending
-                : confirmed(pending, now);
+        return isOnOverlay(task) || FenceGaps.mayServeAddress(state, pending) ? pending : confirmed(pending, now);
     }
 
     static boolean isOnOverlay(Task task) {
@@ -136,9 +134,10 @@ public final class Fences {
 
     /** Why clients may still reach the task through other nodes, now that its successor starts. */
     public static Optional<String> warning(ClusterState state, Task task) {
-        var gap = task.getFence().getState() == TaskFence.State.OVERDUE
-                ? Optional.of("not all nodes have confirmed that they refuse the old task")
-                : FenceGaps.warning(state, List.of(task));
+        var gap = FenceGaps.warning(state, List.of(task));
+        if (gap.isEmpty() && task.getFence().getState() == TaskFence.State.OVERDUE) {
+            gap = Optional.of("not all nodes have confirmed that they refuse the old task");
+        }
         return gap.map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId()) + " is switched off");
     }
 

@@ -8,6 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
 import dev.muster.api.Timestamps;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,28 @@ class FenceConfirmationsTest {
     private TaskFence.State fenceAfterPass() {
         fixture.dispatcher.passHeartbeats();
         return cluster.state().task("web1").orElseThrow().getFence().getState();
+    }
+
+    private void assertWaits(int seconds, TaskFence.State then, DispatcherFixture.FakeAgent... agents) {
+        for (int i = 0; i < seconds; i++) {
+            for (var agent : agents) {
+                fixture.dispatcher.heartbeat(agent.nodeId, agent.session.id());
+            }
+            assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.PENDING);
+            fixture.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        }
+        assertThat(fenceAfterPass()).isEqualTo(then);
+    }
+
+    @Test
+    void timeWithoutALeaderDoesNotCountAsWaiting() {
+        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
+                .setFeatureLevel(FeatureLevel.V0_3_0)
+                .build());
+        var neverConfirms = fixture.agent("node2");
+        cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
+        cluster.task("web1", task -> task.getFenceBuilder().setSince(Timestamps.of(Cluster3.NOW.minusSeconds(3600))));
+        assertWaits(30, TaskFence.State.OVERDUE, neverConfirms);
     }
 
     @Test
@@ -71,10 +94,13 @@ class FenceConfirmationsTest {
             agent.take();
             agent.acknowledge();
         }
-        fixture.clockSeconds.addAndGet(9);
-        assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.PENDING);
-        fixture.clockSeconds.incrementAndGet();
-        assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.CONFIRMED);
+        assertThat(peer.stream.sent.getLast().getFencedHostsList())
+                .as("any candidate may have lost its session")
+                .containsExactly(
+                        "192.168.0.1",
+                        cluster.state().node("node2").orElseThrow().getStatus().getAddress());
+        assertWaits(10, TaskFence.State.CONFIRMED, peer, other);
+        peer.take();
         assertThat(peer.stream.sent.getLast().getFencedHostsList()).containsExactly("192.168.0.1");
         assertThat(peer.stream.sent.getLast().getFloatingAddresses(0).getFormerHoldersList())
                 .isEmpty();
