@@ -19,6 +19,7 @@ import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.settings.HostListeners;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +77,19 @@ public final class Destinations {
         return best;
     }
 
-    /** Why {@link #choose} finds no node. */
+    /** Why {@link #choose} finds no node. Nodes that are down or unavailable come first, as the likely cause. */
     public String explain(VolumeGroup group, Collection<String> arriving, String except) {
         var reasons = state.nodes().values().stream()
                 .filter(node -> !node.getId().equals(except))
+                .sorted(Comparator.comparing(NodeEligibility::takesTasks))
                 .flatMap(node -> obstacle(group, arriving, node).stream())
-                .limit(3)
                 .toList();
-        return reasons.isEmpty() ? "there is no other node" : "no node is suitable: " + String.join("; ", reasons);
+        if (reasons.isEmpty()) {
+            return "there is no other node";
+        }
+        var shown = reasons.stream().limit(3).toList();
+        int more = reasons.size() - shown.size();
+        return "no node is suitable: " + String.join("; ", shown) + (more > 0 ? "; and " + more + " more" : "");
     }
 
     public void plan(VolumeGroup group, String nodeId) {
