@@ -12,6 +12,7 @@ import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.Proposer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -66,16 +67,21 @@ final class FenceConfirmations {
         for (var task : unconfirmed) {
             var change = new ChangeSetBuilder(now, "dispatcher");
             if (isInForce(state, task, feeds)) {
-                LOG.log(INFO, "the connected nodes refuse the replaced task {0}", task.getId());
+                LOG.log(INFO, "the connected nodes refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.confirmed(task, now)).build());
             } else if (Fences.isPending(task) && hasLasted(seenSince, task, TIMEOUT)) {
-                LOG.log(WARNING, "no longer waiting for all nodes to refuse the replaced task {0}", task.getId());
+                LOG.log(WARNING, "no longer waiting for all nodes to refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.overdue(task)).build());
             }
         }
         if (!changeSets.isEmpty()) {
             var _ = proposer.propose(changeSets);
         }
+    }
+
+    private static String describe(ClusterState state, Task task) {
+        return "the replaced task " + task.getId() + " of " + task.getServiceName() + " on "
+                + NodeName.of(state, task.getNodeId());
     }
 
     private boolean isInForce(ClusterState state, Task task, Function<String, Optional<AssignmentFeed>> feeds) {

@@ -138,7 +138,8 @@ public final class Fences {
         if (gap.isEmpty() && task.getFence().getState() == TaskFence.State.OVERDUE) {
             gap = Optional.of("not all nodes have confirmed that they refuse the old task");
         }
-        return gap.map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId()) + " is switched off");
+        return gap.map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId())
+                + " is switched off, unless it is connected again");
     }
 
     /** Sentences about the fenced tasks of a node that have not ended. Empty if there are none. */
