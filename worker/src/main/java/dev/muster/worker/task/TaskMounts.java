@@ -91,6 +91,7 @@ record TaskMounts(NodeServices node) {
             if (problem.isPresent()) {
                 throw TaskFailure.wrongData(name, problem.get() + "; see: muster volume status", waits);
             }
+            node.volumes().reporter().confirm(name, expected);
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.ReportedVolume;
@@ -45,6 +46,7 @@ public final class VolumeReporter {
     private final int limit;
     private final AtomicReference<Set<String>> expired = new AtomicReference<>(Set.of());
     private final AtomicReference<Set<String>> unneeded = new AtomicReference<>(Set.of());
+    private volatile Map<String, ReportedVolume> lastFound = Map.of();
     private final StateLock lock = new StateLock();
     // Guarded by the lock.
     private long requested;
@@ -62,6 +64,17 @@ public final class VolumeReporter {
     /** Has the next report made now. */
     void wake() {
         lock.update(() -> requested++);
+    }
+
+    /** A task has found this data. The managers must not go on calling it missing, and advise to replace it. */
+    public void confirm(String name, DataVersion expected) {
+        if (!hasSeen(name, expected)) {
+            wake();
+        }
+    }
+
+    boolean hasSeen(String name, DataVersion expected) {
+        return DataCheck.of(expected, lastFound.getOrDefault(name, absent(name))) == DataCheck.OK;
     }
 
     /** Asks with the next report whether the old copies of these names may go. Returns the answer to the previous question. */
@@ -129,6 +142,7 @@ public final class VolumeReporter {
                 tombstones = Map.of();
                 report.getStatusBuilder().setCut(true).setError(String.valueOf(e.getMessage()));
             }
+            lastFound = found;
             if (report.getVolumesCount() + report.getDeletedCount() + report.getExpiredCount() > 0
                     || !status.equals(Optional.of(report.getStatus()))) {
                 send(report.build(), tombstones.keySet());

@@ -121,6 +121,19 @@ class VolumeReporterTest {
     }
 
     @Test
+    void dataOnADiskThatIsBackIsNewsUntilItIsReported() throws IOException {
+        fill("db");
+        var version = next().getVolumes(0).getVersion();
+        Files.move(root, home.resolve("away"));
+        next();
+        Files.move(home.resolve("away"), root);
+
+        assertThat(volumes.reporter().hasSeen("db", version)).isFalse();
+        next();
+        assertThat(volumes.reporter().hasSeen("db", version)).isTrue();
+    }
+
+    @Test
     void aMissingDiskLeavesNoTombstone() throws IOException {
         fill("db");
         next();
