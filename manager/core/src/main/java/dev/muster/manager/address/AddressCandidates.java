@@ -34,13 +34,14 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
      * A node can be without one for a minute before it is down.
      */
     public static List<String> fencedWithoutSession(ClusterState state) {
-        if (addresses(state).isEmpty()) {
+        var tasks = state.taskQueries().fencedTasks();
+        if (tasks.isEmpty() || addresses(state).isEmpty()) {
             return List.of();
         }
-        return state.taskQueries().fencedTasks().stream()
-                .flatMap(task -> Stream.concat(
-                        state.node(task.getNodeId()).filter(AddressCandidates::isDown).stream(),
-                        FenceGaps.candidates(state, task)))
+        var own = tasks.stream()
+                .flatMap(task -> state.node(task.getNodeId()).stream())
+                .filter(AddressCandidates::isDown);
+        return Stream.concat(own, FenceGaps.candidates(state, tasks))
                 .map(Node::getId)
                 .distinct()
                 .toList();

@@ -1,5 +1,6 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -9,7 +10,9 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A node without a session applies no fence. While its host runs, clients may reach a fenced task through it. Pure. */
@@ -28,18 +31,25 @@ public final class FenceGaps {
         return Fences.isOnOverlay(task) && !applied;
     }
 
-    /** The candidates of all floating addresses that may lead to the fenced task. */
-    public static Stream<Node> candidates(ClusterState state, Task task) {
-        return state.cluster().stream()
+    /**
+     * The nodes that may hold a floating address and lead to one of the fenced tasks. A node that is down does not learn that
+     * it is no longer a candidate, so its last report counts too.
+     */
+    public static Stream<Node> candidates(ClusterState state, Collection<Task> tasks) {
+        var candidates = state.cluster().stream()
                 .flatMap(cluster -> cluster.getFloatingAddressesList().stream())
                 .flatMap(address -> address.getCandidatesList().stream())
-                .flatMap(candidate -> state.node(candidate.getNodeId()).stream())
-                .filter(node -> leadsTo(node, task));
+                .map(Candidate::getNodeId)
+                .collect(Collectors.toSet());
+        return state.nodes().values().stream()
+                .filter(node ->
+                        node.getDescription().getFloatingAddressesCount() > 0 || candidates.contains(node.getId()))
+                .filter(node -> tasks.stream().anyMatch(task -> leadsTo(node, task)));
     }
 
     /** Whether one of them is down, but may be running. */
     public static boolean mayServeAddress(ClusterState state, Task task) {
-        return candidates(state, task).anyMatch(node -> isDownButMayRun(state, node));
+        return candidates(state, List.of(task)).anyMatch(node -> isDownButMayRun(state, node));
     }
 
     /** A clause about the other running hosts that lead to these tasks, which are all on one node. */

@@ -44,6 +44,25 @@ class FenceConfirmationsTest {
     }
 
     @Test
+    void aNodeThatWasDroppedAsACandidateWhileItWasDownIsToldToo() {
+        var address = FloatingAddress.newBuilder().setId("a");
+        address.addCandidatesBuilder().setNodeId("node2");
+        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
+                .setFeatureLevel(FeatureLevel.V0_3_0)
+                .addFloatingAddresses(address)
+                .build());
+        cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
+        cluster.node("node3", node -> {
+            node.getStatusBuilder().setState(NodeState.NODE_DOWN).setAddress("192.168.0.3");
+            node.getDescriptionBuilder().addFloatingAddressesBuilder().setId("a");
+        });
+        cluster.task("web1", Task.Builder::getFenceBuilder);
+
+        assertThat(fixture.agent("node2").stream.sent.getLast().getFencedHostsList())
+                .contains("192.168.0.3");
+    }
+
+    @Test
     void aFenceIsConfirmedWhenAllNodesInItsNetworksHaveAppliedIt() {
         cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
                 .setFeatureLevel(FeatureLevel.V0_3_0)
