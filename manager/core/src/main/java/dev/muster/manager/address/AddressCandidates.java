@@ -31,7 +31,7 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
 
     /**
      * The nodes that must serve no floating address while they have no session, because they may lead to a replaced task.
-     * A node can be without one for a minute before it is down.
+     * A node can be without a session for two minutes before it is down.
      */
     public static List<String> fencedWithoutSession(ClusterState state) {
         var tasks = state.taskQueries().fencedTasks();

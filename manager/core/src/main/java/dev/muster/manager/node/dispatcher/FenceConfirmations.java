@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Ends the wait for the {@link Fences} that the nodes have acknowledged with their tables. That is one write, however many
- * nodes there are. Each leader waits anew, because no node is told of a fence while there is none. Used by one thread.
+ * nodes there are. A new leader starts the wait again, because nobody tells the nodes while there is no leader. Used by one
+ * thread.
  */
 final class FenceConfirmations {
     private static final System.Logger LOG = System.getLogger(FenceConfirmations.class.getName());
@@ -70,7 +71,7 @@ final class FenceConfirmations {
                 LOG.log(INFO, "the connected nodes refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.confirmed(task, now)).build());
             } else if (Fences.isPending(task) && hasLasted(seenSince, task, TIMEOUT)) {
-                LOG.log(WARNING, "no longer waiting for all nodes to refuse {0}", describe(state, task));
+                LOG.log(WARNING, "not all nodes have confirmed in time that they refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.overdue(task)).build());
             }
         }

@@ -55,10 +55,9 @@ public final class FenceGaps {
     /** A clause about the other running hosts that lead to these tasks, which are all on one node. */
     public static Optional<String> warning(ClusterState state, Collection<Task> tasks) {
         var names = state.nodes().values().stream()
-                .filter(node -> isDown(node)
-                        && tasks.stream()
-                                .anyMatch(task ->
-                                        leadsTo(node, task) && !node.getId().equals(task.getNodeId())))
+                .filter(FenceGaps::isDown)
+                .filter(node -> tasks.stream()
+                        .anyMatch(task -> leadsTo(node, task) && !node.getId().equals(task.getNodeId())))
                 .filter(node -> isDownButMayRun(state, node))
                 .map(node -> NodeName.of(state, node.getId()))
                 .sorted()
