@@ -93,6 +93,18 @@ class RestoresTest extends DiskScenario {
     }
 
     @Test
+    void aRestoreOfAllMissingVolumesNamesThoseOfRemovedServices() {
+        var first = deploy(backedUp());
+        backUp();
+        removeService();
+        first.disconnect();
+
+        assertThat(restore(RestoreVolumeRequest.newBuilder().setMissing(true)))
+                .anyMatch(text -> text.startsWith(
+                        "volume " + VOLUME + " comes back on " + home().node + ", although no service uses it"));
+    }
+
+    @Test
     void aVolumeThatIsGivenUpDoesNotBindItsTaskAgain() {
         var first = deploy(mounting(backedUp(), LOGS, Map.of()));
         backUp();

@@ -227,6 +227,11 @@ record RecoveryRequests(NewOperations begun) {
             restore(request, group, restored, to);
         }
         new Replacement(begun).bringCompanions(group, volume, to);
+        if (group.uses().isEmpty()) {
+            begun.response.addWarnings("volume " + volume.getName() + " comes back on " + NodeName.of(begun.state, to)
+                    + ", although no service uses it. If you do not need it, run this there afterwards: muster volume rm "
+                    + volume.getName());
+        }
     }
 
     private boolean isPromoted(RestoreVolumeRequest request, Volume volume) {
