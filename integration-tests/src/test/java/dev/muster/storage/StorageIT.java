@@ -185,7 +185,7 @@ class StorageIT {
                         .filteredOn(line -> line.contains("it was deleted. To get the old copy of"))
                         .hasSize(2));
         assertThat(shop.deploy(BACKUPS + ", muster.standby: 10s", "1s").err())
-                .contains("volume shop_db was deleted, so its tasks start with an empty one");
+                .contains("starts on an empty volume because shop_db was deleted");
         shop.awaitWrites();
         assertThat(shop.type("muster volume restore shop_db").err()).contains("muster volume promote --force shop_db");
 

@@ -151,6 +151,21 @@ public final class ChangeSetBuilder {
         return changes.isEmpty();
     }
 
+    /** Whether it creates, updates or deletes an object of the kind. */
+    public boolean writes(Kind kind) {
+        return changes.keySet().stream().anyMatch(key -> key.kind() == kind);
+    }
+
+    /** The state on which it was decided, as if it had been accepted. Checks nothing, and objects keep their meta. */
+    public ClusterState appliedTo(ClusterState state) {
+        var draft = state;
+        for (var entry : changes.entrySet()) {
+            var change = entry.getValue();
+            draft = draft.with(entry.getKey(), change.hasObject() ? StoredObjects.unwrap(change.getObject()) : null);
+        }
+        return draft;
+    }
+
     /** Objects written. */
     public int size() {
         return changes.size();

@@ -53,6 +53,7 @@ public final class FeatureLevels {
                         .anyMatch(address -> address.getGatewaysCount() > 0
                                 || address.getCandidatesList().stream()
                                         .anyMatch(FloatingAddress.Candidate::getPausesHook))
+                || object.getCluster().getUnseenLossesCount() > 0
                 || object.getTask().hasFence()
                 || object.getOperation().getType() == StorageOperation.Type.ADOPT;
     }

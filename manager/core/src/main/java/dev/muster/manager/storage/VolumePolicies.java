@@ -17,10 +17,8 @@ import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.schedule.ScheduledJobs;
-import dev.muster.manager.service.volume.DeletedVolumes;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.ReplicaIdentity;
-import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
@@ -193,8 +191,7 @@ public final class VolumePolicies {
                     .forEach(name -> warnings.add("numbered replicas that start on one node share volume " + name
                             + ". To give each a new one of its own, use name: \"" + name + "-{{.Task.Slot}}\""));
         }
-        DeletedVolumes.warnings(state, revision, Replicas.of(spec)).forEach(warnings::add);
-        SlotVolumes.givenUp(state, spec, revision).forEach(warnings::add);
+
         if (anyIn(spec) && state.featureLevel() < FeatureLevel.V0_1_0) {
             warnings.add("backups and standby copies begin when all managers are upgraded");
         }

@@ -184,7 +184,7 @@ class RollbackDataScenarioTest extends StackScenario {
     void aServiceGoesBackToOtherDataOnlyOnRequest() {
         deploy("one", database("old", "node1"));
         deploy("one", database("new", "node1"));
-        var warning = "shop_db goes back to old at /data, and no longer sees the data in new";
+        var warning = "shop_db starts on another volume (old) at /data, and no longer sees the data in new";
 
         assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll(warning, "--to 1");
         assertThat(rollBack(1, false).getPlan().getWarningsList()).contains(warning);

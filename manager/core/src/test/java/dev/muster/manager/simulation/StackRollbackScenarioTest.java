@@ -101,7 +101,9 @@ class StackRollbackScenarioTest extends StackScenario {
         assertThat(password("api")).isEqualTo("two");
         var plan = rollBack(0, false).getPlan();
         assertThat(plan.getWarningsList())
-                .containsExactly("secret shop_key gets its earlier value, which must still be valid");
+                .containsExactly(
+                        "service shop_new is removed",
+                        "secret shop_key gets its earlier value, which must still be valid");
         assertThat(List.of(password("api"), password("old"))).containsOnly("one");
         assertThat(images("api")).containsExactly("v1", "v1");
         assertThat(cluster.state().services().values())

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
+import dev.muster.manager.consequence.Consequences;
+import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +55,9 @@ class DeletedVolumeTest {
     }
 
     private List<String> warnings() {
-        return VolumePolicies.warnings(cluster.state(), database().build());
+        var created = SpecChange.created("again", database().build(), cluster.simulation.now());
+        var changes = new ChangeSetBuilder(cluster.simulation.now(), "test").create(created.service());
+        return ConsequenceLists.lossTexts(Consequences.of(cluster.state(), changes));
     }
 
     @Test
@@ -91,7 +97,10 @@ class DeletedVolumeTest {
         assertThat(warnings())
                 .singleElement()
                 .asString()
-                .contains("start with an empty one", "copy of", "muster volume promote --force data");
+                .contains(
+                        "db starts on an empty volume because data was deleted",
+                        "copy of",
+                        "muster volume promote --force data");
     }
 
     @ParameterizedTest

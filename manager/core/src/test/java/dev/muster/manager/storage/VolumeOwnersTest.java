@@ -7,14 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Availability;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateConfig;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.storage.SimulatedDisk.Copy;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.util.BitSet;
@@ -201,10 +205,18 @@ class VolumeOwnersTest extends DiskScenario {
         faults.toggleMount(deploy(plain(1, Map.of())));
         pass(10);
 
-        assertThat(VolumePolicies.warnings(cluster.state(), plain(1, Map.of()).build()))
+        assertThat(losses(plain(1, Map.of()).setUpdate(UpdateConfig.getDefaultInstance())))
                 .isEmpty();
-        assertThat(VolumePolicies.warnings(cluster.state(), plain(2, Map.of()).build()))
-                .containsExactly("volume members is missing on node1, and the tasks of db now start without that data");
+        assertThat(losses(plain(2, Map.of())))
+                .containsExactly("db starts without the data of members, which is missing on node1");
+    }
+
+    private List<String> losses(ServiceSpec.Builder spec) {
+        var changes = new ChangeSetBuilder(cluster.simulation.now(), "test")
+                .update(cluster.simulation.service("db").toBuilder()
+                        .setSpec(spec)
+                        .build());
+        return ConsequenceLists.lossTexts(Consequences.of(cluster.state(), changes));
     }
 
     @Test

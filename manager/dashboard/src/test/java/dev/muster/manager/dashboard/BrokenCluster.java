@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.Consequence;
 import dev.muster.api.DataVersion;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.FirewallBlock;
@@ -115,6 +116,10 @@ record BrokenCluster(Simulation cluster) {
 
     private UsageView breakTheCluster() {
         changeCluster(one -> {
+            one.addUnseenLossesBuilder()
+                    .getConsequenceBuilder()
+                    .setType(Consequence.Type.BACKUPS_END)
+                    .setObject("cache");
             one.setMostManagers(3)
                     .putSavedStates(
                             "node1", SavedState.newBuilder().setFailure(FAILURE).build());

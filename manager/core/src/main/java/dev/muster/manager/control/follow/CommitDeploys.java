@@ -6,6 +6,7 @@ import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowFailure;
@@ -33,7 +34,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /**
  * Deploys the commits of followed stacks. A commit is recorded in the change set of its deploy, so no leader repeats it.
@@ -96,13 +96,13 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                 storeCommit(stack, read.commit(), request(read));
             } else if (!read.commit().equals(stack.getDeployed().getCommit())) {
                 var owner = Actor.newBuilder().setName(stack.getOwner()).build();
-                var warnings = CurrentActor.as(
+                var deployed = CurrentActor.as(
                         owner,
-                        () -> deploy(read, "", (state, changes) -> {
+                        () -> deploy(read, request(read), (state, changes) -> {
                             changes.audit(audit(stack, read.commit()));
                             return unchanged(state, stack).orElseThrow(ControlFailure::outOfSequence);
                         }));
-                storeWarnings(stack.getId(), read.commit(), warnings);
+                storeWarnings(stack.getId(), read.commit(), deployed.getWarningsList());
             }
         } catch (GitFailure e) {
             store(stack, failed(stack, head, "cannot be read: " + e.getMessage()));
@@ -189,13 +189,12 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
     }
 
     /**
-     * Returns the warnings.
+     * The answer also has the warnings about the files.
      *
-     * @param planId of a dry run; empty if there was none
      * @param followed gives the object to write with the deploy, or refuses the deploy
      */
-    List<String> deploy(CommitFiles.Read read, String planId, Writer.Decision<FollowedStack> followed) {
-        var request = request(read).toBuilder().setPlanId(planId).build();
+    ApplyStackResponse deploy(
+            CommitFiles.Read read, ApplyStackRequest request, Writer.Decision<FollowedStack> followed) {
         var response = apply(read, request, (state, changes) -> {
             var stack = followed.decide(state, changes).toBuilder()
                     .clearFailure()
@@ -209,21 +208,14 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
             changes.require(Lookup.cluster(state));
             changes.createOrUpdate(stack);
         });
-        return Stream.concat(response.getWarningsList().stream(), read.warnings().stream())
-                .toList();
+        return response.toBuilder().addAllWarnings(read.warnings()).build();
     }
 
-    /** Neither a refusal nor a warning has a decrypted value. */
+    /** No refusal, warning or consequence has a decrypted value. */
     ApplyStackResponse apply(
             CommitFiles.Read read, ApplyStackRequest request, BiConsumer<ClusterState, ChangeSetBuilder> addition) {
         try {
-            var response = stacks.apply(request, read.commit(), addition);
-            return response.toBuilder()
-                    .clearWarnings()
-                    .addAllWarnings(response.getWarningsList().stream()
-                            .map(read.hidden())
-                            .toList())
-                    .build();
+            return ConsequenceLists.hiding(read.hidden(), stacks.apply(request, read.commit(), addition));
         } catch (ControlFailure refusal) {
             throw new ControlFailure(refusal.code(), read.hidden().apply(refusal.text()));
         }

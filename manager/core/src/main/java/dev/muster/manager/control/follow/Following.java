@@ -67,7 +67,13 @@ public final class Following {
         var wanted = wanted(transactions.read(), request, caller);
         var read = withGit(() -> deploys.fetch(wanted));
         var deploy = CommitDeploys.request(read);
-        var plan = deploys.apply(read, deploy.toBuilder().setDryRun(true).build(), (_, _) -> {});
+        var plan = deploys.apply(
+                read,
+                deploy.toBuilder()
+                        .setDryRun(true)
+                        .setShowsConsequences(request.getShowsConsequences())
+                        .build(),
+                (_, _) -> {});
         return new Preview(
                 read.commit(),
                 deploy.getStack(),
@@ -92,16 +98,21 @@ public final class Following {
                     RpcCode.ABORTED,
                     "Nothing was deployed: there is a new commit since the preview. Check the new preview.");
         }
-        var warnings = deploys.deploy(
+        var deploy = CommitDeploys.request(read).toBuilder()
+                .setPlanId(
+                        planId.isEmpty() ? "" : planId.substring(read.commit().length()))
+                .setShowsConsequences(request.getShowsConsequences());
+        var deployed = deploys.deploy(
                 read,
-                planId.isEmpty() ? "" : planId.substring(read.commit().length()),
+                deploy.build(),
                 (state, _) -> FollowedStacks.named(state, wanted.getId())
                         .map(stored ->
                                 wanted.toBuilder().setMeta(stored.getMeta()).build())
                         .orElse(wanted));
         var response = FollowStackResponse.newBuilder()
                 .setCommit(read.commit())
-                .addAllWarnings(warnings)
+                .addAllConsequences(deployed.getConsequencesList())
+                .addAllWarnings(deployed.getWarningsList())
                 .addAllWarnings(warnings(request))
                 .setWebhookPath(WEBHOOK_PATH + wanted.getWebhookToken());
         before.nodes().values().stream()

@@ -44,7 +44,10 @@ final class ResponderUpdate {
             return request;
         }
         var allowed = withCounts(service.getSpec(), request.getSpec());
-        var update = UpdateServiceRequest.newBuilder().setId(service.getId()).setVersion(request.getVersion());
+        var update = UpdateServiceRequest.newBuilder()
+                .setId(service.getId())
+                .setVersion(request.getVersion())
+                .setShowsConsequences(request.getShowsConsequences());
         boolean deploys = caller.role().includes(UserRole.DEPLOYER) && asksForImage(allowed, request);
         if (deploys) {
             refuseIfReaching(

@@ -12,6 +12,7 @@ import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveConfigResponse;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateConfigResponse;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
@@ -70,10 +71,14 @@ public final class Configs {
     }
 
     public UpdateConfigResponse update(UpdateConfigRequest request) {
-        var updated = calls.update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
+        var report = new ChangeReport(request.getShowsConsequences());
+        var updated = calls.reportingTo(report)
+                .update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
         return UpdateConfigResponse.newBuilder()
                 .setConfig(updated.object())
                 .putAllServices(updated.services())
+                .addAllConsequences(report.consequences())
+                .addAllWarnings(report.warnings())
                 .addAllWarnings(updated.warnings())
                 .build();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
@@ -54,6 +55,11 @@ record PayloadCalls<T extends Message>(
                 && filters.namePrefix("name", annotations.getName())
                 && filters.exact("names", annotations.getName())
                 && filters.labels("label", annotations.getLabelsMap());
+    }
+
+    /** The same calls for one request. */
+    PayloadCalls<T> reportingTo(ChangeReport report) {
+        return new PayloadCalls<>(type, kind, transactions.reportingTo(report), clock, random);
     }
 
     /** Without {@code replace}, only the labels may change. */

@@ -12,6 +12,7 @@ import dev.muster.api.RemoveSecretResponse;
 import dev.muster.api.Secret;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateSecretResponse;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
@@ -59,10 +60,14 @@ public final class Secrets {
     }
 
     public UpdateSecretResponse update(UpdateSecretRequest request) {
-        var updated = calls.update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
+        var report = new ChangeReport(request.getShowsConsequences());
+        var updated = calls.reportingTo(report)
+                .update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
         return UpdateSecretResponse.newBuilder()
                 .setSecret(Redaction.shown(updated.object()))
                 .putAllServices(updated.services())
+                .addAllConsequences(report.consequences())
+                .addAllWarnings(report.warnings())
                 .addAllWarnings(updated.warnings())
                 .build();
     }

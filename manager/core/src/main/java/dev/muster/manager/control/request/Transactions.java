@@ -24,11 +24,22 @@ public final class Transactions {
     private final Writer writer;
     private final ClusterStates states;
     private final Signatures signatures;
+    private final Supplier<ChangeReport> report;
 
     public Transactions(Proposer proposer, ClusterStates states, Signatures signatures, InstantSource clock) {
-        this.signatures = signatures;
-        this.writer = new Writer(proposer, states, clock);
+        this(new Writer(proposer, states, clock), states, signatures, () -> new ChangeReport(false));
+    }
+
+    private Transactions(Writer writer, ClusterStates states, Signatures signatures, Supplier<ChangeReport> report) {
+        this.writer = writer;
         this.states = states;
+        this.signatures = signatures;
+        this.report = report;
+    }
+
+    /** The same for one request, whose answer has the consequences of its change. Without a report, nobody sees them. */
+    public Transactions reportingTo(ChangeReport receiver) {
+        return new Transactions(writer, states, signatures, () -> receiver);
     }
 
     public Signatures signatures() {
@@ -75,7 +86,12 @@ public final class Transactions {
     }
 
     private <T> T checked(Writer.Decision<T> decision, Function<Writer.Decision<T>, T> runner) {
-        return failing(() -> new SignatureCheck(signatures).run(decision, runner));
+        Writer.Decision<T> reported = (state, changes) -> {
+            var result = decision.decide(state, changes);
+            report.get().decided(state, changes);
+            return result;
+        };
+        return failing(() -> new SignatureCheck(signatures).run(reported, runner));
     }
 
     /** Records an action that changes nothing else. */

@@ -1,8 +1,8 @@
 /**
- * What all calls share: transactions with their check of signatures, failures, lookups by name, filters, and
+ * What all calls share: transactions with their check of signatures and their consequences, failures, lookups by name, filters, and
  * warnings of changes that will be undone.
  *
- * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code registry}, {@code dev.muster.api.check},
+ * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code consequence}, {@code registry}, {@code dev.muster.api.check},
  * {@code dev.muster.api.label} and {@code dev.muster.rpc}. Start reading at {@code Transactions}.
  */
 @NullMarked

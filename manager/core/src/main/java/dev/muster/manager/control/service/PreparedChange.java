@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Hooks;
 import dev.muster.api.ImageBuilds;
@@ -9,6 +10,9 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.manager.consequence.Consequences;
+import dev.muster.manager.consequence.TaskTurnovers;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.UndoneChanges;
@@ -27,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * The creation, update or rollback of a service, after its image has been looked up. The call and its dry run make the same
- * decision. Its public methods give no values of variables. Any thread.
+ * decision. Its public methods give no values of variables. One thread.
  */
 public final class PreparedChange {
     /**
@@ -39,6 +43,7 @@ public final class PreparedChange {
      * @param followed whether the service belongs to a stack that follows a repository
      */
     public record Plan(
+            List<Consequence> consequences,
             List<FieldChange> changes,
             TaskTurnover tasks,
             List<String> dependents,
@@ -47,6 +52,7 @@ public final class PreparedChange {
             boolean followed) {}
 
     private final Transactions transactions;
+    private final ChangeReport report;
     private final InstantSource clock;
     private final String origin;
     private final ClusterState read;
@@ -55,12 +61,14 @@ public final class PreparedChange {
 
     PreparedChange(
             Transactions transactions,
+            boolean showsConsequences,
             InstantSource clock,
             String origin,
             ClusterState read,
             List<String> requestWarnings,
             Writer.Decision<Service> decision) {
-        this.transactions = transactions;
+        this.report = new ChangeReport(showsConsequences);
+        this.transactions = transactions.reportingTo(report);
         this.clock = clock;
         this.origin = origin;
         this.read = read;
@@ -70,6 +78,11 @@ public final class PreparedChange {
 
     Service write() {
         return transactions.writeAfterRead(origin, Service.class, decision);
+    }
+
+    /** Those of the change that was written. */
+    List<Consequence> consequences() {
+        return report.consequences();
     }
 
     /** Makes the change as an act of the managers themselves. */
@@ -87,6 +100,18 @@ public final class PreparedChange {
                 transactions.read(),
                 () -> new ChangeSetBuilder(clock.instant(), origin),
                 (state, changes) -> plan(state, changes, decision.decide(state, changes)));
+    }
+
+    /** What the changes mean together. Each alone may end no backups, because the other services still ask for them. */
+    public static List<Consequence> consequences(List<PreparedChange> all) {
+        var before = all.getFirst().transactions.read();
+        var after = before;
+        for (var one : all) {
+            var changes = new ChangeSetBuilder(one.clock.instant(), one.origin);
+            one.decision.decide(after, changes);
+            after = changes.appliedTo(after);
+        }
+        return Consequences.between(before, after);
     }
 
     /** Makes the change, unless it no longer has the plan that the user saw. */
@@ -114,12 +139,13 @@ public final class PreparedChange {
                 .filter(service -> !service.getId().equals(after.getId()))
                 .map(service -> service.getSpec().getAnnotations().getName())
                 .toList();
-        var warnings = warnings(state, after);
+        var warnings = advice(state, after);
         StoppedServices.note(after).ifPresent(warnings::add);
         if (Hooks.hasFailed(after)) {
             warnings.add(after.getPreStart().getErr());
         }
         return new Plan(
+                Consequences.of(state, changes),
                 differences.between(before, after.getSpec()),
                 TaskTurnovers.of(state, after).orElse(TaskTurnover.getDefaultInstance()),
                 dependents,
@@ -149,7 +175,13 @@ public final class PreparedChange {
                 .toList();
     }
 
+    /** For the answer to the change that was written. */
     List<String> warnings(ClusterState state, Service after) {
+        return Stream.concat(report.warnings().stream(), advice(state, after).stream())
+                .toList();
+    }
+
+    private List<String> advice(ClusterState state, Service after) {
         var spec = after.getSpec();
         var warnings = new ArrayList<>(requestWarnings);
         read.service(after.getId()).ifPresent(before -> warnings.addAll(UndoneChanges.ofService(state, before, after)));

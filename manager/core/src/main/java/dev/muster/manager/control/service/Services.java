@@ -26,11 +26,11 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
-import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.route.RouteAdmission;
@@ -39,8 +39,6 @@ import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
-import dev.muster.manager.state.FollowedStacks;
-import dev.muster.manager.state.StackDeploys;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -72,6 +70,7 @@ public final class Services {
         return CreateServiceResponse.newBuilder()
                 .setService(stored(written))
                 .addAllWarnings(change.warnings(transactions.afterwards(), written))
+                .addAllConsequences(change.consequences())
                 .build();
     }
 
@@ -87,6 +86,7 @@ public final class Services {
         var id = Ids.create(random);
         return new PreparedChange(
                 transactions,
+                request.getShowsConsequences(),
                 clock,
                 "CreateService",
                 before,
@@ -188,6 +188,7 @@ public final class Services {
         var written = change.write();
         return updated(written)
                 .addAllWarnings(change.warnings(transactions.afterwards(), written))
+                .addAllConsequences(change.consequences())
                 .build();
     }
 
@@ -203,7 +204,8 @@ public final class Services {
         var pinned =
                 pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
         var warnings = PreparedChange.requestWarnings(read, authorized, pinned.warning());
-        return new PreparedChange(transactions, clock, "UpdateService", read, warnings, (state, changes) -> {
+        boolean shown = request.getShowsConsequences();
+        return new PreparedChange(transactions, shown, clock, "UpdateService", read, warnings, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
@@ -273,6 +275,7 @@ public final class Services {
         var target = rolledBack(read, request).service().getSpec();
         return new PreparedChange(
                 transactions,
+                request.getShowsConsequences(),
                 clock,
                 "RollbackService",
                 read,
@@ -326,29 +329,16 @@ public final class Services {
     }
 
     public RemoveServiceResponse remove(RemoveServiceRequest request) {
-        transactions.commit("RemoveService", (state, changes) -> {
-            var service = Lookup.service(state, request.getId());
-            changes.update(service.toBuilder().setPendingDelete(true).build());
-            unfollowIfLast(state, changes, service);
-            return service.getId();
-        });
-        return RemoveServiceResponse.getDefaultInstance();
-    }
-
-    /** Docker's client removes a stack service by service, and no commit may bring it back. */
-    private static void unfollowIfLast(ClusterState state, ChangeSetBuilder changes, Service removed) {
-        var stack = StackDeploys.stackOf(removed);
-        if (stack.isEmpty()) {
-            return;
-        }
-        // Requiring the other service keeps two removals at once from each counting on the other to stay.
-        FollowedStacks.named(state, stack)
-                .ifPresent(followed -> state.services().values().stream()
-                        .filter(other ->
-                                !other.getPendingDelete() && !other.getId().equals(removed.getId()))
-                        .filter(other -> StackCheck.in(stack, other.getSpec().getAnnotations()))
-                        .findFirst()
-                        .ifPresentOrElse(changes::require, () -> changes.delete(followed)));
+        var report = new ChangeReport(request.getShowsConsequences());
+        transactions
+                .reportingTo(report)
+                .commit(
+                        "RemoveService",
+                        (state, changes) ->
+                                ServiceRemoval.decide(state, changes, Lookup.service(state, request.getId())));
+        return RemoveServiceResponse.newBuilder()
+                .addAllConsequences(report.consequences())
+                .build();
     }
 
     public static ServiceSpec withAuth(ServiceSpec spec, String registryAuth) {

@@ -6,7 +6,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
-import dev.muster.manager.control.service.TaskTurnovers;
+import dev.muster.manager.consequence.TaskTurnovers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.difference.Differences;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Config;
+import dev.muster.api.Consequence;
 import dev.muster.api.Dependency;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
@@ -9,12 +10,14 @@ import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Replicas;
+import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.service.dependency.Dependencies;
@@ -69,12 +72,17 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
                     + newest.getNumber() + ": --to " + newest.getNumber() + " undoes only that, and --to "
                     + target.getNumber() + " also the deploy");
         }
-        var otherData = new RollbackWarnings(rollback).otherData();
-        if (number == 0 && !otherData.isEmpty()) {
-            throw ControlFailure.precondition("nothing was rolled back: with deploy " + target.getNumber() + ", "
-                    + otherData.getFirst() + ". If you want that, add --to " + target.getNumber());
-        }
         return rollback;
+    }
+
+    /** A user who has not chosen the deploy may not know that it had other data. */
+    private void requireSameData(ChangeSetBuilder changes) {
+        for (var consequence : Consequences.of(state, changes)) {
+            if (consequence.getType() == Consequence.Type.OTHER_DATA) {
+                throw ControlFailure.precondition("nothing was rolled back: with deploy " + target.getNumber() + ", "
+                        + consequence.getText() + ". If you want that, add --to " + target.getNumber());
+            }
+        }
     }
 
     static boolean hasFailed(DeployRecord deploy) {
@@ -92,14 +100,20 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
     }
 
     /** Puts the rollback into the change set. Refuses it if a plan is named, and it would now do something else. */
-    RollBackStackResponse decide(ChangeSetBuilder changes, String planId, RandomGenerator random) {
+    RollBackStackResponse decide(ChangeSetBuilder changes, RollBackStackRequest request, RandomGenerator random) {
         var spec = spec();
         var stack = target.getStack();
         var plan = new StackPlan(state, changes, spec, false, Optional.of(this), changes.at(), random)
                 .decide(spec.getServicesList(), true);
+        if (request.getTo() == 0) {
+            requireSameData(changes);
+        }
         PlanIds.require(
                 state,
-                ApplyStackRequest.newBuilder().setStack(spec).setPlanId(planId).build(),
+                ApplyStackRequest.newBuilder()
+                        .setStack(spec)
+                        .setPlanId(request.getPlanId())
+                        .build(),
                 plan.actions(),
                 spec.getServicesList());
         StackRecords.restore(state, changes, stack, target.getSources());

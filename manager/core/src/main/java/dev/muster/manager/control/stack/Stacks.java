@@ -18,6 +18,7 @@ import dev.muster.api.label.LabelPlace;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadUse;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.UndoneChanges;
@@ -79,13 +80,15 @@ public final class Stacks {
                     .build();
         }
         var decided = images.decide(before, BuiltImages.pinned(before, labelled));
+        var report = new ChangeReport(request.getShowsConsequences());
+        var reporting = transactions.reportingTo(report);
         var plan = request.getDryRun()
-                ? transactions.dryRun(
+                ? reporting.dryRun(
                         before,
                         this::scratch,
                         (state, changes) ->
                                 plan(state, changes, labelled).decide(decided.services(), labelled.getPrune()))
-                : transactions.commit("ApplyStack", (state, changes) -> {
+                : reporting.commit("ApplyStack", (state, changes) -> {
                     var sources = StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
                     PlanIds.require(state, labelled, done.actions(), decided.services());
@@ -106,33 +109,39 @@ public final class Stacks {
                 });
         var response = ApplyStackResponse.newBuilder()
                 .addAllActions(plan.actions())
+                .addAllConsequences(report.consequences())
+                .addAllWarnings(report.warnings())
                 .addAllWarnings(decided.warnings())
-                .addAllWarnings(plan.notes());
-        decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
-        decided.services()
-                .forEach(spec ->
-                        response.addAllWarnings(ConstraintCheck.unmetInStack(before, spec, request.getDryRun())));
-        response.addAllWarnings(labelWarnings(labelled.getStack()));
-        response.addAllWarnings(EncryptedContents.warnings(labelled.getStack()));
-        decided.services().forEach(spec -> response.addAllWarnings(ServiceAdvice.of(before, spec, decided.services())));
-        decided.services().stream()
-                .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())
-                .distinct()
-                .forEach(response::addWarnings);
-        decided.services()
-                .forEach(spec -> before.serviceNamed(Names.of(spec))
-                        .flatMap(StoppedServices::note)
-                        .ifPresent(response::addWarnings));
+                .addAllWarnings(plan.notes())
+                .addAllWarnings(advice(before, labelled, decided.services()));
         if (request.getDryRun()) {
             response.setPlanId(
                     PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions(), decided.services()));
         }
-        for (var network : labelled.getStack().getNetworksList()) {
-            if (before.networkNamed(network.getAnnotations().getName()).isEmpty()) {
-                response.addAllWarnings(Networks.warnings(before, network));
+        return response.build();
+    }
+
+    /** What may not work as the files say, whether or not this deploy changes it. */
+    private static List<String> advice(ClusterState state, ApplyStackRequest request, List<ServiceSpec> services) {
+        var advice = new ArrayList<String>();
+        services.forEach(spec -> advice.addAll(ConstraintCheck.unsupported(state, spec)));
+        services.forEach(spec -> advice.addAll(ConstraintCheck.unmetInStack(state, spec, request.getDryRun())));
+        advice.addAll(labelWarnings(request.getStack()));
+        advice.addAll(EncryptedContents.warnings(request.getStack()));
+        services.forEach(spec -> advice.addAll(ServiceAdvice.of(state, spec, services)));
+        services.stream()
+                .flatMap(spec -> VolumePolicies.warnings(state, spec).stream())
+                .distinct()
+                .forEach(advice::add);
+        services.forEach(spec -> state.serviceNamed(Names.of(spec))
+                .flatMap(StoppedServices::note)
+                .ifPresent(advice::add));
+        for (var network : request.getStack().getNetworksList()) {
+            if (state.networkNamed(network.getAnnotations().getName()).isEmpty()) {
+                advice.addAll(Networks.warnings(state, network));
             }
         }
-        return response.build();
+        return advice;
     }
 
     private static List<String> labelWarnings(StackSpec stack) {
@@ -179,7 +188,8 @@ public final class Stacks {
 
     public RemoveStackResponse remove(RemoveStackRequest request) {
         StackCheck.namespace(request.getNamespace());
-        var actions = transactions.commit("RemoveStack", (state, changes) -> {
+        var report = new ChangeReport(request.getShowsConsequences());
+        var actions = transactions.reportingTo(report).commit("RemoveStack", (state, changes) -> {
             var removed = new ArrayList<StackAction>();
             StackRecords.forget(state, changes, request.getNamespace());
             StackCheck.within("nothing removed", () -> removed.addAll(remove(state, changes, request.getNamespace())));
@@ -189,7 +199,10 @@ public final class Stacks {
             });
             return removed;
         });
-        return RemoveStackResponse.newBuilder().addAllActions(actions).build();
+        return RemoveStackResponse.newBuilder()
+                .addAllActions(actions)
+                .addAllConsequences(report.consequences())
+                .build();
     }
 
     private static List<StackAction> remove(ClusterState state, ChangeSetBuilder changes, String namespace) {
@@ -246,12 +259,17 @@ public final class Stacks {
 
     public RollBackStackResponse rollBack(RollBackStackRequest request) {
         StackCheck.namespace(request.getName());
-        Writer.Decision<RollBackStackResponse> decision =
-                (state, changes) -> StackRollback.to(state, request.getName(), request.getTo())
-                        .decide(changes, request.getPlanId(), random);
-        return request.getDryRun()
-                ? transactions.dryRun(transactions.read(), this::scratch, decision)
-                : transactions.commit("RollbackStack", decision);
+        Writer.Decision<RollBackStackResponse> decision = (state, changes) ->
+                StackRollback.to(state, request.getName(), request.getTo()).decide(changes, request, random);
+        var report = new ChangeReport(request.getShowsConsequences());
+        var reporting = transactions.reportingTo(report);
+        var response = request.getDryRun()
+                ? reporting.dryRun(transactions.read(), this::scratch, decision)
+                : reporting.commit("RollbackStack", decision);
+        var plan = ApplyStackResponse.newBuilder()
+                .addAllConsequences(report.consequences())
+                .addAllWarnings(report.warnings());
+        return response.toBuilder().setPlan(plan.mergeFrom(response.getPlan())).build();
     }
 
     public KeptStack kept(String stack) {

@@ -10,6 +10,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.Service;
 import dev.muster.manager.address.AddressStatuses;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
@@ -80,10 +81,17 @@ public record Status(Transactions transactions, HealthCache health) {
                 }
             }
             services.values().forEach(changes::update);
+            var losses = now.problems().stream()
+                    .filter(problem -> problem.getTopic() == Topic.LOSS
+                            && problem.getName().equals(request.getName()))
+                    .toList();
+            UnseenLosses.dismiss(
+                    state, changes, losses.stream().map(HealthProblem::getId).toList());
+            response.addAllDismissed(losses);
             if (response.getDismissedCount() == 0) {
                 throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: you can"
                         + " dismiss only a rollback of a stack or service, a job that has failed for good,"
-                        + " or a reduced number of " + MANAGERS);
+                        + " lost protection of a volume, or a reduced number of " + MANAGERS);
             }
             return response.build();
         });

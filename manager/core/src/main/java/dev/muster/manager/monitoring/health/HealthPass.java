@@ -223,6 +223,11 @@ final class HealthPass {
         if (review || (losesPackets && nodesOrServicesChanged)) {
             replace(NetworkHealth.of(state, now, losesPackets), Topic.NETWORK);
         }
+        if (nodesOrServicesChanged
+                || Stream.of(Kind.KIND_CLUSTER, Kind.KIND_VOLUME, Kind.KIND_REPORTED_VOLUME, Kind.KIND_CLUSTER_VOLUME)
+                        .anyMatch(kind -> !changed(kind).isEmpty())) {
+            replace(LossHealth.all(state), Topic.LOSS);
+        }
         if (nodesOrServicesChanged || !changed(Kind.KIND_SHARED_IMAGE).isEmpty()) {
             replace(StorageHealth.images(state), Topic.SHARED_IMAGE);
         }

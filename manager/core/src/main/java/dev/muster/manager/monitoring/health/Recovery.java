@@ -5,6 +5,7 @@ import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.ReportedFailure;
 import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -19,6 +20,25 @@ public final class Recovery {
     private static final Optional<String> REMOVED = Optional.of("was removed");
 
     private Recovery() {}
+
+    /** Whether a problem is gone without anything having recovered: the protection that had failed was taken away. */
+    public static boolean endsSilently(ClusterState state, Topic topic, String id, ReportedFailure report) {
+        var volume = Optional.ofNullable(state.volumes().get(id)).filter(VolumeRecords::hasHome);
+        return switch (topic) {
+            case LOSS -> true;
+            case BACKUP ->
+                volume.filter(one -> one.hasBackupDueAt() || isBackedUpSince(one, report))
+                        .isEmpty();
+            case STANDBY -> volume.filter(one -> one.getPolicy().hasStandby()).isEmpty();
+            default -> false;
+        };
+    }
+
+    private static boolean isBackedUpSince(Volume volume, ReportedFailure report) {
+        var reported = Timestamps.instant(report.getReportedAt());
+        return volume.getBackupsList().stream()
+                .anyMatch(backup -> !Timestamps.instant(backup.getAt()).isBefore(reported));
+    }
 
     /** The text that follows the object's name. Empty while it is not known to work, as during another attempt. */
     public static Optional<String> of(Health health, Topic topic, String id, ReportedFailure report) {
@@ -67,11 +87,9 @@ public final class Recovery {
                         .map(_ -> "has no open problem with a rollback")
                         .or(() -> REMOVED);
             case VOLUME -> volume.isEmpty() ? Optional.of("was deleted or given up") : data(state, volume.get());
-            case BACKUP -> volume.map(Recovery::backup).orElse(Optional.of("is no longer backed up"));
-            case STANDBY ->
-                Optional.of(volume.filter(one -> one.getPolicy().hasStandby())
-                        .map(_ -> "has a recent standby copy again")
-                        .orElse("no longer has a standby copy"));
+            case BACKUP -> volume.flatMap(Recovery::backup);
+            case STANDBY -> Optional.of("has a recent standby copy again");
+            case LOSS -> Optional.empty();
             case SAVED_STATE ->
                 Optional.of(state.managers().containsKey(id) ? "was saved" : "is no longer saved on that node");
             case SENT_STATE -> atTarget(state, target.hasStateSentAt(), "was sent to the backup target");
@@ -105,7 +123,7 @@ public final class Recovery {
 
     private static Optional<String> backup(Volume volume) {
         if (volume.getBackupsCount() == 0) {
-            return Optional.of("is no longer backed up").filter(_ -> !volume.hasBackupDueAt());
+            return Optional.empty();
         }
         return Optional.of("was last backed up at "
                 + StorageOperations.time(volume.getBackupsList().getLast().getAt()));

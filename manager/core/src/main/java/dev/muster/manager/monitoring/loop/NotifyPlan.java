@@ -156,7 +156,7 @@ final class NotifyPlan {
 
                     case ROUTE -> "Route ";
                     case DEPLOY, STACK -> "Stack ";
-                    case VOLUME, BACKUP, STANDBY -> "Volume ";
+                    case VOLUME, BACKUP, STANDBY, LOSS -> "Volume ";
                     default -> "";
                 }
                 + problem.getName();
@@ -200,16 +200,15 @@ final class NotifyPlan {
                 return;
             }
             var topic = topic(key);
-            if (topic.isEmpty()) {
+            var id = key.substring(key.indexOf('/') + 1);
+            if (topic.isEmpty() || Recovery.endsSilently(health.state(), topic.get(), id, report)) {
                 queue.removeOpen(key);
                 return;
             }
-            Recovery.of(health, topic.get(), key.substring(key.indexOf('/') + 1), report)
-                    .ifPresent(text -> {
-                        queue.removeOpen(key);
-                        ended.computeIfAbsent(topic.get(), _ -> new ArrayList<>())
-                                .add(Map.entry(report.getSubject(), text));
-                    });
+            Recovery.of(health, topic.get(), id, report).ifPresent(text -> {
+                queue.removeOpen(key);
+                ended.computeIfAbsent(topic.get(), _ -> new ArrayList<>()).add(Map.entry(report.getSubject(), text));
+            });
         });
         ended.values()
                 .forEach(all ->

@@ -15,6 +15,7 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.host.DurationText;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
@@ -218,6 +219,7 @@ final class PreStartRun {
                         .orElseThrow()
                         .service())
                 .automatic(ACTION, service, message);
+        UnseenLosses.withRollback(state, changes);
     }
 
     /** Keeps as many ended tasks as there are steps, and the last failed ones, for their logs. */

@@ -15,6 +15,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.host.DurationText;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
@@ -167,7 +168,8 @@ final class CanaryRun {
             var back = SpecChange.abandoned(
                             service, fault.withText("update rolled back due to " + fault.text()), cause, now)
                     .orElseThrow();
-            return Decision.propose(changes.update(back.service()).automatic("RollbackService", service, fault.text()));
+            changes.update(back.service()).automatic("RollbackService", service, fault.text());
+            return Decision.propose(UnseenLosses.withRollback(state, changes));
         }
         var reason = fault.text() + ": cannot roll back service because " + obstacle.get();
         var next = service.toBuilder().setCanary(status.clearRunningSince());

@@ -12,6 +12,7 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateProgress;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.RollbackObstacle;
@@ -280,7 +281,7 @@ final class UpdateRun {
 
     /** Like {@link #write}, with an audit entry if all managers know automatic acts. */
     private Decision act(String action, Service changed, String reason) {
-        var change = new ChangeSetBuilder(now, ORIGIN).update(changed);
+        var change = UnseenLosses.withRollback(state, new ChangeSetBuilder(now, ORIGIN).update(changed));
         if (state.featureLevel() >= FeatureLevel.V0_1_0) {
             change.automatic(action, service, reason);
         }

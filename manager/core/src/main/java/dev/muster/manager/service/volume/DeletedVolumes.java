@@ -1,18 +1,14 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What users should know of a volume that was deleted on its home, while copies of it remain. Pure. */
 public final class DeletedVolumes {
-    /** A volume may be named after its slot. */
-    private static final int MAX_SLOTS = 100;
 
     private DeletedVolumes() {}
 
@@ -33,21 +29,6 @@ public final class DeletedVolumes {
                 .filter(copy -> copy.getReplaced()
                         && (VolumeRecords.hasHome(volume) || !newest.isStandby() || !copy.equals(first)))
                 .map(copy -> "earlier data remains. " + promotion(state, volume, copy, !copy.equals(first)));
-    }
-
-    /** For a service that is about to be deployed. */
-    public static Stream<String> warnings(ClusterState state, ServiceRevision revision, long replicas) {
-        if (state.volumes().isEmpty()) {
-            return Stream.empty();
-        }
-        return LongStream.rangeClosed(1, Math.min(replicas, MAX_SLOTS))
-                .boxed()
-                .flatMap(slot -> VolumeRecords.names(revision, slot))
-                .distinct()
-                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
-                .flatMap(volume -> advice(state, volume).stream()
-                        .map(advice -> "volume " + volume.getName()
-                                + " was deleted, so its tasks start with an empty one. " + advice));
     }
 
     private static Optional<String> advice(NewestCopy copies) {

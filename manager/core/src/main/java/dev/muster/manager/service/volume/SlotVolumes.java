@@ -93,17 +93,15 @@ public final class SlotVolumes {
                 .isPresent();
     }
 
-    /** For a service that is about to change: a warning for each unusable volume that its only task has waited for. */
-    public static Stream<String> givenUp(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
+    /** For a service that is about to change: each unusable volume that its only task has waited for. */
+    public static Stream<VolumeAdvice> givenUp(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
         var service = revision.getServiceName();
         var kept = isNumbered(spec, revision) ? HomeVolumes.of(revision, 1) : HomeVolumes.exclusive(spec, revision, 1);
         return VolumeRecords.names(revision, 1)
                 .filter(name -> !kept.contains(name))
                 .flatMap(name -> new VolumeOwner(service, "").record(state, name).stream())
                 .filter(volume -> !VolumeState.of(state, volume).isReadable())
-                .flatMap(volume -> VolumeAdvice.of(state, volume).stream())
-                .map(advice -> "volume " + advice.volume().getName() + " " + advice.cause() + ", and the tasks of "
-                        + service + " now start without that data");
+                .flatMap(volume -> VolumeAdvice.of(state, volume).stream());
     }
 
     /** By name, what the task's node must have before the task starts. */

@@ -26,9 +26,15 @@ public final class VolumeRecords {
     }
 
     public static boolean anyNamed(ClusterState state, String name) {
+        return named(state, name).findAny().isPresent();
+    }
+
+    /** The records of that name, on any node. */
+    public static Stream<Volume> named(ClusterState state, String name) {
         // 'A' follows '@' directly.
-        return state.volumes().containsKey(name)
-                || !state.volumes().subMap(name + "@", name + "A").isEmpty();
+        return Stream.concat(
+                Stream.ofNullable(state.volumes().get(name)),
+                state.volumes().subMap(name + "@", name + "A").values().stream());
     }
 
     public static String nameIn(String id) {

@@ -52,6 +52,7 @@ final class AuditEntries {
                         !CONSEQUENCES.contains(StoredObjects.changed(change).kind())
                                 || Set.of("ReplaceTask", "DismissProblem").contains(changeSet.getOrigin()))
                 .filter(change -> !change.getObject().hasSharedImage())
+                .filter(change -> changeSet.getChangesCount() == 1 || !changesOnlyLosses(change, state))
                 .limit(MAX_SUBJECTS)
                 .toList();
         var details = new ArrayList<String>();
@@ -75,6 +76,18 @@ final class AuditEntries {
         }
         return categorized(
                 entry.setDetail(AuditText.shortened(String.join("; ", details))).build(), state);
+    }
+
+    private static boolean changesOnlyLosses(Change change, ClusterState state) {
+        var cluster = change.getObject().getCluster();
+        return change.getObject().hasCluster()
+                && state.cluster()
+                        .filter(old -> !old.getUnseenLossesList().equals(cluster.getUnseenLossesList()))
+                        .filter(old -> old.toBuilder()
+                                .clearUnseenLosses()
+                                .build()
+                                .equals(cluster.toBuilder().clearUnseenLosses().build()))
+                        .isPresent();
     }
 
     /** Every viewer can sign in and out and change a password, so these entries must not displace others. */

@@ -18,9 +18,11 @@ import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.UnseenLoss;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.git.Git;
@@ -126,6 +128,24 @@ class FollowingTest {
                         .setVersion(web().getMeta().getVersion())
                         .setRollback(true)
                         .build());
+    }
+
+    @Test
+    void aCommitThatEndsTheBackupsLeavesAWarning() throws IOException {
+        var file = "{services: {web: {image: web, volumes: ['data:/data']}}, volumes: {data: {labels: {%s}}}}";
+        server.commit(FILE, file.formatted("muster.backup: '@daily'"));
+        follow(source());
+        var node = cluster.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
+        node.getDescriptionBuilder().addVolumes("shop_data");
+        cluster.change(changes -> changes.update(node.build()));
+
+        server.commit(FILE, file.formatted(""));
+        after(60);
+
+        assertThat(status().getDeployed().getWarnings(0)).isEqualTo("shop_data is no longer backed up");
+        assertThat(UnseenLosses.open(cluster.state()))
+                .map(UnseenLoss::getCause)
+                .containsExactly("an automatic deploy of shop_web");
     }
 
     @Test

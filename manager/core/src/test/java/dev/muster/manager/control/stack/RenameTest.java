@@ -47,7 +47,7 @@ class RenameTest {
 
         assertThatThrownBy(() -> deploy(false, renamed))
                 .hasMessageContainingAll("shop_pg looks like shop_db", "volume shop_db", "--prune");
-        assertThat(deploy(true, renamed)).isEmpty();
+        assertThat(deploy(true, renamed)).containsExactly("service shop_db is removed");
     }
 
     @Test

@@ -49,7 +49,7 @@ public enum NavItem {
             case SERVICE, UPDATE -> SERVICES;
             case ROUTE, ADDRESS -> ROUTES;
             case DEPLOY, STACK -> STACKS;
-            case VOLUME, BACKUP, STANDBY -> VOLUMES;
+            case VOLUME, BACKUP, STANDBY, LOSS -> VOLUMES;
             case SHARED_IMAGE -> IMAGES;
             case SENT_STATE, PRUNING, NOTIFICATIONS, HEARTBEAT -> SETTINGS;
             case MANAGERS, CERTIFICATE, SAVED_STATE, MIGRATION, UNRECOGNIZED -> HEALTH;

@@ -79,7 +79,7 @@ public record Problem(
 
     private static Problem of(PageModel model, HealthProblem problem, String why, Mark mark) {
         var dismissal = switch (problem.getTopic()) {
-            case DEPLOY, UPDATE -> problem.getName();
+            case DEPLOY, UPDATE, LOSS -> problem.getName();
             case SERVICE ->
                 model.health().service(problem.getId()).orElseThrow().hasGivenUp() ? problem.getName() : "";
             case MANAGERS -> model.state().managers().size() < 3 ? "managers" : "";
@@ -144,7 +144,7 @@ public record Problem(
             case NETWORK -> "/nodes";
             case ROUTE -> "/routes?q=" + problem.getId();
             case DEPLOY, STACK -> "/stacks/" + problem.getId();
-            case VOLUME, BACKUP, STANDBY -> "/volumes/" + Query.encoded(problem.getName());
+            case VOLUME, BACKUP, STANDBY, LOSS -> "/volumes/" + Query.encoded(problem.getName());
             case SHARED_IMAGE -> "/images?q=" + Words.shortDigests(problem.getId());
             case SENT_STATE, PRUNING -> "/settings#backups";
             case HEARTBEAT -> "/settings#heartbeat-url";

@@ -1,4 +1,4 @@
-package dev.muster.manager.control.service;
+package dev.muster.manager.consequence;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Canaries;

@@ -1,0 +1,83 @@
+package dev.muster.manager.consequence;
+
+import dev.muster.api.Consequence;
+import dev.muster.api.Consequence.Type;
+import dev.muster.api.Kind;
+import dev.muster.api.Service;
+import dev.muster.api.TaskTurnover;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The one list of what a change does. It reads only the services that differ, and what they name. Pure. */
+public final class Consequences {
+    private static final Comparator<Consequence> LOSSES_FIRST =
+            Comparator.comparing((Consequence one) -> !one.getLoss()).thenComparing(Consequence::getType);
+
+    private Consequences() {}
+
+    /** Losses first. What several services cause is said once. */
+    public static List<Consequence> between(ClusterState before, ClusterState after) {
+        var changes = before.differingIds(after, Kind.KIND_SERVICE).stream()
+                .flatMap(id -> ServiceChange.of(before, after, id).stream())
+                .sorted(Comparator.comparing(ServiceChange::name))
+                .toList();
+        var all = new ArrayList<>(new MountConsequences(before, after, changes).list());
+        all.addAll(new CopyConsequences(before, after, changes).list());
+        all.addAll(PortConsequences.of(changes));
+        for (var change : changes) {
+            all.addAll(new RouteConsequences(before.routes(), after.routes(), change).list());
+            if (change.removes()) {
+                all.add(change.loss(Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
+            }
+            tasks(before, change).ifPresent(all::add);
+        }
+        all.sort(LOSSES_FIRST);
+        var said = new HashSet<String>();
+        all.removeIf(one -> !said.add(one.getText()));
+        return List.copyOf(all);
+    }
+
+    /** For changes that were decided on this state. */
+    public static List<Consequence> of(ClusterState state, ChangeSetBuilder changes) {
+        return changes.writes(Kind.KIND_SERVICE) ? between(state, changes.appliedTo(state)) : List.of();
+    }
+
+    /** What it would mean to remove these services together. */
+    public static List<Consequence> ofRemoval(ClusterState state, List<Service> services) {
+        var changes = new ChangeSetBuilder(Instant.EPOCH, "");
+        services.forEach(service -> changes.update(removed(service)));
+        return of(state, changes);
+    }
+
+    private static Service removed(Service service) {
+        return service.toBuilder().setPendingDelete(true).build();
+    }
+
+    private static Optional<Consequence> tasks(ClusterState before, ServiceChange change) {
+        return TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
+                .map(tasks -> change.note(Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
+    }
+
+    private static String text(TaskTurnover tasks) {
+        return Words.list(Stream.of(
+                                counted(tasks.getReplacedTotal(), "restart"),
+                                counted(tasks.getStarted(), "start"),
+                                counted(tasks.getStopped(), "stop"))
+                        .flatMap(Optional::stream)
+                        .toList())
+                + (tasks.getCanaries() > 0 ? ", once the canaries are promoted" : "");
+    }
+
+    private static Optional<String> counted(long tasks, String verb) {
+        return Optional.of(Words.count(tasks, "task " + verb + "s", "tasks " + verb))
+                .filter(_ -> tasks > 0);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.muster.manager.consequence;
+
+import dev.muster.api.Consequence;
+import dev.muster.api.Consequence.Type;
+import dev.muster.api.Kind;
+import dev.muster.api.Service;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumePolicy;
+import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.storage.VolumePolicies;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Which volumes lose their backups or their standby copy. It reads the labels, because the records follow them only a
+ * moment later. Pure.
+ */
+record CopyConsequences(ClusterState before, ClusterState after, List<ServiceChange> changes) {
+    List<Consequence> list() {
+        var takenOver = new HashMap<String, VolumePolicy>();
+        changes.forEach(change -> takenOver.putAll(askedBy(change.after())));
+        var found = new ArrayList<Consequence>();
+        for (var change : changes) {
+            var asked = askedBy(change.before());
+            // A record keeps its policy when its slot is scaled away.
+            before.volumeIndex()
+                    .withPolicyOf(change.id())
+                    .values()
+                    .forEach(volume -> policy(
+                                    change.before(),
+                                    volume.getName(),
+                                    volume.getPolicy().getSlot())
+                            .ifPresent(policy -> asked.put(volume.getName(), policy)));
+            // A first policy may keep fewer of the backups that were made by hand.
+            var first = askedBy(change.after()).keySet();
+            Mounted.by(change.before()).stream()
+                    .map(Mounted::name)
+                    .filter(first::contains)
+                    .forEach(name -> asked.computeIfAbsent(name, _ -> inForce(before, name)));
+            asked.forEach((name, policy) -> {
+                var now = recorded(after, name)
+                        .or(() -> policy(change.after(), name, policy.getSlot()))
+                        .or(() -> Optional.ofNullable(takenOver.get(name)))
+                        .orElseGet(() -> inForce(after, name));
+                found.addAll(between(change, name, recorded(before, name).orElse(policy), now));
+            });
+        }
+        return found;
+    }
+
+    private static List<Consequence> between(ServiceChange change, String name, VolumePolicy old, VolumePolicy now) {
+        var found = new ArrayList<Consequence>();
+        if (!old.getSchedule().isEmpty() && now.getSchedule().isEmpty()) {
+            found.add(change.loss(Type.BACKUPS_END, name, name + " is no longer backed up"));
+        } else if (now.getKeepCount() > 0
+                && kept(old).entrySet().stream()
+                        .anyMatch(period -> now.getKeepOrDefault(period.getKey(), 0) < period.getValue())) {
+            found.add(change.loss(
+                    Type.LESS_PROTECTED, name, name + " keeps fewer backups, and the others will be deleted"));
+        }
+        if (old.hasStandby() && !now.hasStandby()) {
+            found.add(change.loss(Type.STANDBY_ENDS, name, name + " no longer has a standby copy"));
+        }
+        return found;
+    }
+
+    private static Map<String, Integer> kept(VolumePolicy policy) {
+        return policy.getKeepCount() > 0
+                ? policy.getKeepMap()
+                : VolumeLabels.KEEP.of(Map.of()).orElseThrow();
+    }
+
+    /** The policy that the volume has, or is about to get. The default instance if no service asks for one. */
+    static VolumePolicy inForce(ClusterState state, String name) {
+        return recorded(state, name)
+                .or(() -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, name)).values().stream()
+                        .flatMap(service -> policy(service, name, 1).stream())
+                        .findFirst())
+                .orElse(VolumePolicy.getDefaultInstance());
+    }
+
+    /** Of several services that ask for a policy, the one that the record names decides. */
+    private static Optional<VolumePolicy> recorded(ClusterState state, String name) {
+        return VolumeRecords.named(state, name)
+                .filter(Volume::hasPolicy)
+                .map(Volume::getPolicy)
+                .findFirst()
+                .flatMap(policy -> state.service(policy.getServiceId())
+                        .flatMap(service -> policy(service, name, policy.getSlot())));
+    }
+
+    private static Optional<VolumePolicy> policy(Service service, String name, long slot) {
+        return Optional.of(service)
+                .filter(one -> !one.getPendingDelete())
+                .map(one -> VolumePolicies.of(SpecChange.revision(one), slot).get(name));
+    }
+
+    private static Map<String, VolumePolicy> askedBy(Service service) {
+        var revision = SpecChange.revision(service);
+        var bySource = VolumePolicies.bySource(revision);
+        var asked = new LinkedHashMap<String, VolumePolicy>();
+        for (var mounted : bySource.isEmpty() ? List.<Mounted>of() : Mounted.by(service)) {
+            Stream.ofNullable(bySource.get(mounted.mount().getSource()))
+                    .forEach(policy -> asked.putIfAbsent(
+                            mounted.name(),
+                            policy.toBuilder().setSlot(mounted.slot()).build()));
+        }
+        return asked;
+    }
+}

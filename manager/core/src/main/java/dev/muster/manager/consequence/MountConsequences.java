@@ -1,0 +1,136 @@
+package dev.muster.manager.consequence;
+
+import dev.muster.api.Consequence;
+import dev.muster.api.Consequence.Type;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.DeletedVolumes;
+import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StackDeploys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which services find other data than before, or none. Pure. */
+final class MountConsequences {
+    private final ClusterState before;
+    private final ClusterState after;
+    private final List<ServiceChange> changes;
+    private final List<ServiceChange> created;
+
+    /** What the created services mount. */
+    private final Set<String> takenOver;
+
+    MountConsequences(ClusterState before, ClusterState after, List<ServiceChange> changes) {
+        this.before = before;
+        this.after = after;
+        this.changes = changes;
+        this.created = changes.stream().filter(ServiceChange::creates).toList();
+        this.takenOver = created.stream()
+                .flatMap(change -> Mounted.by(change.after()).stream())
+                .map(Mounted::name)
+                .collect(Collectors.toSet());
+    }
+
+    List<Consequence> list() {
+        var found = new ArrayList<Consequence>();
+        for (var change : changes) {
+            // Fewer replicas leave their volumes, but no task finds other data.
+            var now = Mounted.by(change.after(), Mounted.slots(change.before()));
+            for (var old : Mounted.by(change.before())) {
+                (change.removes() ? removed(change, old) : updated(change, old, now)).ifPresent(found::add);
+            }
+            if (!change.removes() && !change.after().hasStopped()) {
+                empty(change).forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private Optional<Consequence> updated(ServiceChange change, Mounted old, List<Mounted> all) {
+        var now = all.stream().filter(old::isReplacedBy).findFirst();
+        if (now.isPresent() && now.get().data().equals(old.data())) {
+            var text = change.name() + " may start on another node, where " + old.name() + " is empty";
+            return Optional.of(change.loss(Type.LESS_PROTECTED, old.name(), text))
+                    .filter(_ -> HomeVolumes.staysWhereItIs(old.mount()) && mayStartEmpty(now.get()));
+        }
+        if (old.mount().getReadOnly()) {
+            var text = change.name() + " no longer reads " + old.data() + " at "
+                    + old.mount().getTarget();
+            return Optional.of(change.note(Type.VOLUME_UNMOUNTED, old.name(), text))
+                    .filter(_ -> old.isVolume());
+        }
+        return Optional.of(otherData(change, old, now)).filter(_ -> old.isVolume() || now.isPresent());
+    }
+
+    private static boolean mayStartEmpty(Mounted mounted) {
+        return VolumeLabels.MAY_START_EMPTY
+                .of(mounted.mount().getVolume().getLabelsMap())
+                .orElse(false);
+    }
+
+    private Consequence otherData(ServiceChange change, Mounted old, Optional<Mounted> now) {
+        var start = now.map(other ->
+                        (other.isVolume() ? "on another volume (" : "on another directory (") + other.data() + ")")
+                .orElse("without a volume");
+        var text = change.name() + " starts " + start + " at " + old.mount().getTarget()
+                + ", and no longer sees the data in " + old.data()
+                + now.flatMap(other -> lostHome(other.name())).orElse("");
+        return change.loss(Type.OTHER_DATA, old.name(), text).toBuilder()
+                .setMount(old.place())
+                .build();
+    }
+
+    private Optional<String> lostHome(String name) {
+        return Optional.ofNullable(before.volumes().get(name))
+                .filter(volume ->
+                        VolumeRecords.hasHome(volume) && NodeEligibility.unreachable(before.node(volume.getHome())))
+                .map(volume -> "; its new tasks cannot start, since " + volume.getHomeName() + ", the node of " + name
+                        + ", is down or removed");
+    }
+
+    /** A new service of the same stack, with other data at the same place, counts as this one under a new name. */
+    private Optional<Consequence> removed(ServiceChange change, Mounted old) {
+        if (!old.isVolume() || takenOver.contains(old.name())) {
+            return Optional.empty();
+        }
+        var text = old.name() + " keeps its data, but is no longer used by " + change.name();
+        return created.stream()
+                .filter(other -> !old.mount().getReadOnly()
+                        && StackDeploys.stackOf(other.after()).equals(StackDeploys.stackOf(change.before())))
+                .flatMap(other -> Mounted.by(other.after()).stream()
+                        .filter(old::isReplacedBy)
+                        .map(now -> otherData(other, old, Optional.of(now))))
+                .findFirst()
+                .or(() -> Optional.of(change.note(Type.VOLUME_UNMOUNTED, old.name(), text)));
+    }
+
+    private Stream<Consequence> empty(ServiceChange change) {
+        Service service = change.after();
+        var deleted = Mounted.by(service).stream()
+                .filter(mounted -> HomeVolumes.isLocal(mounted.mount()) && Replicas.of(service.getSpec()) > 0)
+                .flatMap(mounted -> Stream.ofNullable(after.volumes().get(mounted.name())))
+                .flatMap(volume -> DeletedVolumes.advice(after, volume).stream()
+                        .map(advice -> change.loss(
+                                Type.EMPTY_VOLUME,
+                                volume.getName(),
+                                change.name() + " starts on an empty volume because " + volume.getName()
+                                        + " was deleted. " + advice)));
+        var givenUp = SlotVolumes.givenUp(before, service.getSpec(), SpecChange.revision(service))
+                .map(advice -> change.loss(
+                        Type.EMPTY_VOLUME,
+                        advice.volume().getName(),
+                        change.name() + " starts without the data of "
+                                + advice.volume().getName() + ", which " + advice.cause()));
+        return Stream.concat(deleted, givenUp);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.Consequence;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.UnseenLoss;
+import dev.muster.manager.consequence.UnseenLosses;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+
+/** The warnings about protection of data that a change has ended without telling anybody. Pure. */
+final class LossHealth {
+    private LossHealth() {}
+
+    static List<HealthProblem> all(ClusterState state) {
+        return UnseenLosses.open(state).stream().map(LossHealth::problem).toList();
+    }
+
+    private static HealthProblem problem(UnseenLoss unseen) {
+        var loss = unseen.getConsequence();
+        var service = loss.getService();
+        return switch (loss.getType()) {
+            case BACKUPS_END -> problem(unseen, "is no longer backed up", "", label(loss, "muster.backup"));
+            case STANDBY_ENDS -> problem(unseen, "no longer has a standby copy", "", label(loss, "muster.standby"));
+            case EMPTY_VOLUME ->
+                problem(unseen, "lacks its earlier data", ": " + loss.getText(), "Restore it, or promote a copy");
+            default -> problem(unseen, "is no longer used by " + service, ": " + loss.getText(), "Mount it again");
+        };
+    }
+
+    private static String label(Consequence loss, String label) {
+        return "Give it the label " + label + " again, in " + loss.getService() + " or another service";
+    }
+
+    private static HealthProblem problem(UnseenLoss unseen, String text, String detail, String fix) {
+        var loss = unseen.getConsequence();
+        return Problems.of(Topic.LOSS, UnseenLosses.id(loss), Mark.WARN, unseen.getAt(), loss.getObject(), text)
+                .setWhy("It came with " + unseen.getCause() + detail + ".")
+                .setFix(fix + ". If this was intended: muster status --dismiss " + loss.getObject())
+                .build();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.muster.manager.consequence;
+
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.AuditSubject;
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.Consequence;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.DismissProblemRequest;
+import dev.muster.api.FeatureLevel;
+import dev.muster.api.GetHealthRequest;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.UpdateServiceResponse;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.write.CurrentActor;
+import dev.muster.manager.storage.StorageCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UnseenLossesTest {
+    private static final Map<String, String> BACKUP = Map.of("muster.backup", "@yearly");
+
+    private final StorageCluster storage = new StorageCluster(1);
+    private final Simulation cluster = storage.simulation;
+    private final Control control = cluster.control();
+
+    private static ServiceSpec.Builder database(String volume, Map<String, String> labels) {
+        var spec = mounting(Specs.replicated("db", 1), volume, labels);
+        spec.getTaskBuilder().getContainerBuilder().getMountsBuilder(0).setTarget("/data");
+        return spec.setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.ROLLBACK));
+    }
+
+    @BeforeEach
+    void deploy() {
+        storage.deploy(database("data", BACKUP));
+    }
+
+    private UpdateServiceResponse update(ServiceSpec.Builder spec, boolean shown) {
+        return send(UpdateServiceRequest.newBuilder().setSpec(spec).setShowsConsequences(shown));
+    }
+
+    private UpdateServiceResponse send(UpdateServiceRequest.Builder request) {
+        request.setId("db").setVersion(cluster.service("db").getMeta().getVersion());
+        var response = CurrentActor.as(
+                ChangeSetBuilder.MANAGERS.toBuilder().setName("ann").build(),
+                () -> control.services().update(request.build()));
+        storage.run(Duration.ofMinutes(1));
+        return response;
+    }
+
+    private List<String> warnings() {
+        return control.status().get(GetHealthRequest.getDefaultInstance()).getProblemsList().stream()
+                .filter(problem -> problem.getTopic() == HealthProblem.Topic.LOSS)
+                .map(problem -> problem.getName() + " " + problem.getText() + ". " + problem.getWhy())
+                .toList();
+    }
+
+    @Test
+    void aCallerThatShowsTheListGetsNoWarnings() {
+        var response = update(Specs.image(database("data", Map.of()), "newer"), true);
+
+        assertThat(response.getConsequencesList())
+                .map(Consequence::getText)
+                .containsExactly("data is no longer backed up", "db: 1 task restarts");
+        assertThat(response.getWarningsList()).isEmpty();
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void anotherCallerLeavesAWarningUntilItIsDismissed() {
+        assertThat(update(database("data", Map.of()), false).getWarningsList())
+                .containsExactly("data is no longer backed up");
+        assertThat(warnings()).containsExactly("data is no longer backed up. It came with a change of db by ann.");
+        assertThat(cluster.state().audit().lastEntry().getValue().getSubjectsList())
+                .map(AuditSubject::getName)
+                .containsExactly("db");
+
+        control.status()
+                .dismiss(DismissProblemRequest.newBuilder().setName("data").build());
+
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aWarningEndsForGoodWhenTheProtectionIsBack() {
+        update(database("data", Map.of()), false);
+
+        update(database("data", BACKUP), true);
+        assertThat(warnings()).isEmpty();
+
+        update(database("data", Map.of()), true);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aWarningEndsWithTheVolume() {
+        var home = storage.task("db").getNodeId();
+        control.services().remove(RemoveServiceRequest.newBuilder().setId("db").build());
+        storage.run(Duration.ofMinutes(1));
+        assertThat(warnings()).hasSize(1);
+
+        storage.report(home, "data", false);
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aRollbackSaysThatTheServiceGoesBackToOtherData() {
+        update(database("new", Map.of()), true);
+
+        assertThat(send(UpdateServiceRequest.newBuilder().setRollback(true)).getWarningsList())
+                .containsExactly("db starts on another volume (data) at /data, and no longer sees the data in new");
+        assertThat(warnings()).singleElement().asString().startsWith("new is no longer used by db.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"update", "canary", "pre_start"})
+    void anAutomaticRollbackThatEndsTheBackupsLeavesAWarning(String failing) {
+        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        update(database("data", Map.of()), true);
+        var spec = database("data", BACKUP);
+        switch (failing) {
+            case "canary" -> Specs.labelled(Specs.image(spec, "bad"), "muster.canary", "tasks=1");
+            case "pre_start" ->
+                spec.getTaskBuilder()
+                        .getContainerBuilder()
+                        .getHooksBuilder()
+                        .addPreStartBuilder()
+                        .setImage("bad");
+            default -> Specs.image(spec, "bad");
+        }
+
+        cluster.update("db", _ -> spec);
+        storage.run(Duration.ofMinutes(2));
+
+        assertThat(warnings())
+                .containsExactly("data is no longer backed up. It came with an automatic rollback of db.");
+    }
+
+    @Test
+    void aStartOnADeletedVolumeIsAWarningUntilItIsRestored() {
+        var home = storage.task("db").getNodeId();
+        storage.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
+        storage.succeed();
+        cluster.remove("db");
+        storage.run(Duration.ofMinutes(1));
+        storage.report(home, "data", false);
+        storage.succeed();
+
+        control.services()
+                .create(CreateServiceRequest.newBuilder()
+                        .setSpec(database("data", BACKUP))
+                        .build());
+        storage.succeed();
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .contains("db starts on an empty volume because data was deleted", "muster volume restore");
+
+        storage.calls.restore(RestoreVolumeRequest.newBuilder().setName("data").build());
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void anEarlierFeatureLevelStoresNothingAndStillSaysIt() {
+        cluster.restore(new ChangeSetBuilder(cluster.now(), "test")
+                .update(cluster.state().cluster().orElseThrow().toBuilder()
+                        .setFeatureLevel(FeatureLevel.V0_2_0)
+                        .build())
+                .appliedTo(cluster.state()));
+
+        assertThat(update(database("data", Map.of()), false).getWarningsList())
+                .containsExactly("data is no longer backed up");
+        assertThat(cluster.state().cluster().orElseThrow().getUnseenLossesList())
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheNewestAreKept() {
+        var many = database("data", BACKUP);
+        IntStream.range(0, UnseenLosses.MAX_LOSSES).forEach(i -> mounting(many, "more" + i, BACKUP));
+        update(many, true);
+        update(
+                many.clone()
+                        .setTask(many.getTask().toBuilder()
+                                .setContainer(many.getTask().getContainer().toBuilder()
+                                        .removeMounts(0))),
+                false);
+        assertThat(warnings()).hasSize(2);
+
+        control.services().remove(RemoveServiceRequest.newBuilder().setId("db").build());
+
+        assertThat(warnings()).hasSize(UnseenLosses.MAX_LOSSES).allMatch(text -> text.startsWith("more"));
+    }
+}
