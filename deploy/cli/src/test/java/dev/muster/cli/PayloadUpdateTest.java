@@ -39,7 +39,7 @@ class PayloadUpdateTest {
 
         assertThat(daemon.sent(ControlCalls.updateSecret()))
                 .isEqualTo(message(
-                        "id: \"i\" version: 7 replace: true spec { annotations { name: \"key\" labels { key: \"a\""
+                        "id: \"i\" version: 7 replace: true shows_consequences: true spec { annotations { name: \"key\" labels { key: \"a\""
                                 + " value: \"b\" } } data: \"new\\n"
                                 + "\" }",
                         UpdateSecretRequest.class));
@@ -59,7 +59,7 @@ class PayloadUpdateTest {
 
         assertThat(daemon.sent(ControlCalls.updateConfig()))
                 .isEqualTo(message(
-                        "id: \"i\" replace: true spec { annotations { labels { key: \"c\" value: \"d\" } } }",
+                        "id: \"i\" replace: true shows_consequences: true spec { annotations { labels { key: \"c\" value: \"d\" } } }",
                         UpdateConfigRequest.class));
         assertThat(daemon.run("config update conf").err())
                 .contains("nothing to change: specify a file, or - for standard input");

@@ -63,7 +63,7 @@ class ServiceUpdateTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("service update paused: why\n");
         assertThat(daemon.sent(ControlCalls.updateService()))
-                .isEqualTo(message("id: \"sid\" rollback: true", UpdateServiceRequest.class));
+                .isEqualTo(message("id: \"sid\" rollback: true shows_consequences: true", UpdateServiceRequest.class));
     }
 
     @Test

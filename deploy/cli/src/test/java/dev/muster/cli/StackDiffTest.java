@@ -38,6 +38,20 @@ class StackDiffTest {
     }
 
     @Test
+    void theLossesComeFirstAndAreAllThatAScriptIsToldOfADeploy() {
+        answers("""
+            actions { action: UPDATE kind: KIND_SERVICE name: "s_web" }
+            consequences { type: ROUTE_ENDS loss: true text: "a.test is no longer served" }
+            consequences { type: ROUTE_BEGINS text: "b.test is routed to s_web" }
+            consequences { type: TASKS text: "s_web: 1 task restarts" }
+            """);
+
+        assertThat(daemon.run("stack diff -c - s", FILE).out())
+                .startsWith("! a.test is no longer served\n  b.test is routed to s_web\n\n~ service s_web\n");
+        assertThat(daemon.run("stack deploy -d -c - s", FILE).err()).isEqualTo("! a.test is no longer served\n");
+    }
+
+    @Test
     void tellsEachFieldAndWhichTasksRestart() {
         String digest = "@sha256:0123456789abcdef";
         answers("""

@@ -47,7 +47,8 @@ class StatusTest {
         assertThat(daemon.sent(ReleaseCalls.rollBackStack()).getDryRun()).isTrue();
         daemon.run("stack rollback s");
         assertThat(daemon.requests().getLast().read(ReleaseCalls.rollBackStack().requests()))
-                .isEqualTo(message("name: 's' to: 3 plan_id: 'p'", RollBackStackRequest.class));
+                .isEqualTo(
+                        message("name: 's' to: 3 plan_id: 'p' shows_consequences: true", RollBackStackRequest.class));
     }
 
     @Test

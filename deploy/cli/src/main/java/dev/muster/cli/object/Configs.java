@@ -12,6 +12,7 @@ import dev.muster.api.ListConfigsRequest;
 import dev.muster.api.PayloadUsers;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.UpdateConfigRequest;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import java.util.List;
 import java.util.Optional;
@@ -68,8 +69,10 @@ final class Configs implements PayloadKind {
                 .setId(before.id())
                 .setVersion(before.meta().getVersion())
                 .setReplace(true)
+                .setShowsConsequences(true)
                 .setSpec(ConfigSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateConfig(), request.build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getConfig().getMeta(), response.getServicesMap());
     }

@@ -13,6 +13,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import java.util.List;
 import java.util.Optional;
@@ -79,8 +80,10 @@ final class Secrets implements PayloadKind {
                 .setId(before.id())
                 .setVersion(before.meta().getVersion())
                 .setReplace(true)
+                .setShowsConsequences(true)
                 .setSpec(SecretSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateSecret(), request.build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getSecret().getMeta(), response.getServicesMap());
     }

@@ -1,11 +1,14 @@
 package dev.muster.cli.service;
 
+import dev.muster.api.Consequence;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Service;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -80,9 +83,15 @@ public final class ServiceCommands {
 
     private static void remove(Invocation invocation) {
         EachOf.echo(invocation, name -> {
-            var request = RemoveServiceRequest.newBuilder().setId(name).build();
+            var request = RemoveServiceRequest.newBuilder()
+                    .setId(name)
+                    .setShowsConsequences(true)
+                    .build();
             try {
-                invocation.call(ControlCalls.removeService(), request);
+                var response = invocation.call(ControlCalls.removeService(), request);
+                ConsequenceLines.warn(
+                        invocation,
+                        ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, response.getConsequencesList()));
             } catch (DaemonFailure failure) {
                 throw LikelyService.explained(invocation, failure, name);
             }

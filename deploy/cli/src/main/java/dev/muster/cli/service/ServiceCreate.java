@@ -4,6 +4,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.progress.Progress;
@@ -19,13 +20,16 @@ final class ServiceCreate {
         warnOfFlagsAfterTheImage(invocation);
         var spec = new SpecFromFlags(invocation.arguments(), invocation.console()).build();
         Queries.requireDevices(invocation, List.of(spec));
-        CreateServiceRequest.Builder request =
-                CreateServiceRequest.newBuilder().setSpec(spec).setResolveImage(!invocation.is("no-resolve-image"));
+        CreateServiceRequest.Builder request = CreateServiceRequest.newBuilder()
+                .setShowsConsequences(true)
+                .setSpec(spec)
+                .setResolveImage(!invocation.is("no-resolve-image"));
         if (invocation.is("with-registry-auth")) {
             request.setRegistryAuth(
                     registryAuth(invocation, spec.getTask().getContainer().getImage()));
         }
         var response = invocation.call(ControlCalls.createService(), request.build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         String id = response.getService().getId();
         invocation.print(id);

@@ -7,6 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
@@ -98,7 +99,11 @@ final class ServiceScale {
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        var response = invocation.call(ControlCalls.updateService(), request);
+        var response = invocation.call(
+                ControlCalls.updateService(),
+                request.toBuilder().setShowsConsequences(true).build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
+
         response.getWarningsList().forEach(invocation::warn);
         return service;
     }

@@ -9,6 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
@@ -122,7 +123,11 @@ final class ServiceUpdateCommand {
 
     /** Sends the update, and returns the updated service. */
     private static Service send(Invocation invocation, UpdateServiceRequest request) {
-        var response = invocation.call(ControlCalls.updateService(), request);
+        var response = invocation.call(
+                ControlCalls.updateService(),
+                request.toBuilder().setShowsConsequences(true).build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
+
         response.getWarningsList().forEach(invocation::warn);
         return response.getService();
     }

@@ -1,5 +1,7 @@
 package dev.muster.cli.stack;
 
+import dev.muster.api.Consequence;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.Durations;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
@@ -8,6 +10,7 @@ import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.UpdateConfig;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.output.FieldChanges;
 import dev.muster.host.DurationText;
 import java.time.Duration;
@@ -26,9 +29,14 @@ final class StackChanges {
 
     private StackChanges() {}
 
-    /** A block for each object, followed by the effect on the tasks. */
-    static List<String> text(List<StackAction> changes) {
+    /** The consequences, and then a block for each object, which ends with the effect on its tasks. */
+    static List<String> text(List<Consequence> consequences, List<StackAction> changes) {
         List<String> lines = new ArrayList<>();
+        ConsequenceLists.without(Consequence.Type.TASKS, consequences)
+                .forEach(one -> lines.add(ConsequenceLines.line(one)));
+        if (!lines.isEmpty()) {
+            lines.add("");
+        }
         for (StackAction action : changes) {
             lines.add(mark(action) + " " + StackDeploy.kind(action) + " " + action.getName());
             action.getChangesList().forEach(change -> lines.add("    " + FieldChanges.line(change)));

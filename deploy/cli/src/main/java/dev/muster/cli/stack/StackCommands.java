@@ -1,5 +1,7 @@
 package dev.muster.cli.stack;
 
+import dev.muster.api.Consequence;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
@@ -9,6 +11,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.TaskStates;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
@@ -189,7 +192,10 @@ public final class StackCommands {
     }
 
     private static void remove(Invocation invocation, String stack) {
-        var request = RemoveStackRequest.newBuilder().setNamespace(stack).build();
+        var request = RemoveStackRequest.newBuilder()
+                .setShowsConsequences(true)
+                .setNamespace(stack)
+                .build();
         var response = invocation.call(ControlCalls.removeStack(), request);
         if (response.getActionsCount() == 0) {
             invocation.warn("Nothing found in stack: " + stack);
@@ -197,6 +203,8 @@ public final class StackCommands {
         for (StackAction action : response.getActionsList()) {
             StackDeploy.print(invocation, action);
         }
+        ConsequenceLines.warn(
+                invocation, ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, response.getConsequencesList()));
     }
 
     /** Waits until no task of the services runs. Ctrl-C only stops the wait. */

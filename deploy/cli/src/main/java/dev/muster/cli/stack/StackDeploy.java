@@ -6,6 +6,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.StackAction;
 import dev.muster.cli.build.StackBuild;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -54,6 +55,7 @@ final class StackDeploy {
         }
         ApplyStackResponse response = request.send(invocation);
         response.getActionsList().forEach(action -> print(invocation, action));
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         String stack = request.request().getStack().getNamespace();
         if (!invocation.is("detach") || timeout.isPresent()) {

@@ -3,6 +3,7 @@ package dev.muster.cli.stack;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.StackAction;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -43,8 +44,10 @@ final class StackDiff {
                 .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
                 .toList();
         if (format.isEmpty()) {
-            StackChanges.text(changes).forEach(invocation::print);
+            StackChanges.text(response.getConsequencesList(), changes).forEach(invocation::print);
         } else {
+            ConsequenceLines.warn(invocation, response.getConsequencesList());
+
             changes.stream().map(StackChanges::json).map(Json::compact).forEach(invocation::print);
         }
         response.getWarningsList().forEach(invocation::warn);

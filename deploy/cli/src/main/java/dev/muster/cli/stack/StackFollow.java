@@ -5,6 +5,7 @@ import dev.muster.api.FollowStackRequest;
 import dev.muster.api.GitSource;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.EnvFile;
@@ -28,8 +29,12 @@ final class StackFollow {
 
     static void follow(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.first());
-        var request = FollowStackRequest.newBuilder().setName(stack).setSource(source(invocation));
+        var request = FollowStackRequest.newBuilder()
+                .setName(stack)
+                .setShowsConsequences(true)
+                .setSource(source(invocation));
         var response = invocation.call(FollowCalls.follow(), request.build());
+        ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         invocation.print("Stack " + stack + " follows " + invocation.text("git") + ": deploying commit "
                 + FollowCalls.shortCommit(response.getCommit()));

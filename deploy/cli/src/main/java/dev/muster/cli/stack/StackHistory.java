@@ -74,7 +74,7 @@ final class StackHistory {
     /** Does exactly what the plan has shown, or nothing. */
     static void rollBack(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.first());
-        var request = RollBackStackRequest.newBuilder().setName(stack);
+        var request = RollBackStackRequest.newBuilder().setName(stack).setShowsConsequences(true);
         if (invocation.has("to")) {
             if (!invocation.text("to").matches("[1-9][0-9]{0,17}")) {
                 throw new CommandFailure("--to takes the number of a deploy: see `muster stack history " + stack + "`");
@@ -88,7 +88,9 @@ final class StackHistory {
         var changes = shown.getPlan().getActionsList().stream()
                 .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
                 .toList();
-        (changes.isEmpty() ? List.of("No services, secrets or configs change") : StackChanges.text(changes))
+        (changes.isEmpty()
+                        ? List.of("No services, secrets or configs change")
+                        : StackChanges.text(shown.getPlan().getConsequencesList(), changes))
                 .forEach(invocation::print);
         shown.getPlan().getWarningsList().forEach(invocation::warn);
         if (invocation.is("dry-run")) {

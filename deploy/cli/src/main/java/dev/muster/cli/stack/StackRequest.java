@@ -4,6 +4,7 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.BuildPlan;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
@@ -138,10 +139,9 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
                 ? List.of()
                 : StackCommands.servicesOf(invocation, request.getStack().getNamespace())
                         .getServicesList();
-        ApplyStackResponse response = apply(invocation, request);
-        return response.toBuilder()
-                .clearWarnings()
-                .addAllWarnings(response.getWarningsList().stream().map(hidden).toList())
+        ApplyStackResponse response =
+                apply(invocation, request.toBuilder().setShowsConsequences(true).build());
+        return ConsequenceLists.hiding(hidden, response).toBuilder()
                 .addAllWarnings(leftovers(before, response))
                 .build();
     }

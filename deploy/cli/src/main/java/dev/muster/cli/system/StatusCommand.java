@@ -50,7 +50,7 @@ public final class StatusCommand {
                 .text("format", "'json' prints one line of JSON per problem")
                 .text(
                         "dismiss",
-                        "Dismiss this stack's or service's rollback, this job's failure, or a drop in 'managers'");
+                        "Dismiss the rollback, failed job or lost protection of this name, or a drop in 'managers'");
     }
 
     private static int run(Invocation invocation) {
