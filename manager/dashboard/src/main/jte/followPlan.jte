@@ -2,6 +2,7 @@
 @param String commit
 @param PlanView plan
 <h3>The newest commit is <code>${commit}</code>. ${plan.sentence()}</h3>
+@template.consequences(effects = plan.effects())
 @template.planChanges(plan = plan)
 @template.planNotes(plan = plan)
 @if(!plan.previewed().isEmpty())

@@ -22,13 +22,7 @@
 </ul>
 <div>
   <h3>What happens when you save</h3>
-  <ul class="plan-changes">
-    @for(var effect : plan.effects())
-      <li>
-        <i class="mark ${effect.warns() ? "warn" : "ok"}"></i><span>@template.message(text = effect.text())</span>
-      </li>
-    @endfor
-  </ul>
+  @template.consequences(effects = plan.effects())
 </div>
 @for(var stack : plan.stacks())
   <p class="tint warn">

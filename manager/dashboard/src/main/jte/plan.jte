@@ -26,6 +26,7 @@
         </p>
       </div>
     @endfor
+    @template.consequences(effects = plan.effects())
     @template.planNotes(plan = plan)
     @template.planChanges(plan = plan)
   </div>

@@ -83,6 +83,7 @@
   button = "Remove",
   fields = view.fields(),
   content = @`
+    @template.consequences(effects = view.removal())
     <p>Its volumes stay.</p>
     @if(!view.automation().undone().isEmpty())
       <p>

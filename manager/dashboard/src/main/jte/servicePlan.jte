@@ -8,6 +8,7 @@
   button = plan.button(),
   fields = plan.fields(),
   content = @`
+    @template.consequences(effects = plan.effects())
     <p>${plan.tasks()}</p>
     @template.differences(fields = plan.changes())
     @if(!plan.stack().isEmpty())

@@ -22,6 +22,7 @@
   button = "Remove",
   fields = view.fields(),
   content = @`
+    @template.consequences(effects = view.removal())
     <p>${view.removalText()}</p>
     @if(view.following().follows())
       <p>It stops following its repository. No later commit brings it back.</p>

@@ -23,6 +23,7 @@
       @endfor
       ${plan.sentence()}
     </p>
+    @template.consequences(effects = plan.effects())
     @template.planChanges(plan = plan)
     @if(!history.isEmpty() && history.getFirst().getResult() == DeployRecord.Result.IN_PROGRESS)
       @template.warning(text = "Deploy " + history.getFirst().getNumber() + " is still in progress. This replaces it.")

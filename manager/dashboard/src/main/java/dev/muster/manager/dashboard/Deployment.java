@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListSecretsRequest;
@@ -101,11 +102,7 @@ record Deployment(Calls calls) {
         boolean ready = lost.stream().allMatch(PlanView.Lost::accepted);
         HiddenValues hidden = edited.hiddenInMessages();
         return PlanView.of(
-                plan.toBuilder()
-                        .clearWarnings()
-                        .addAllWarnings(
-                                plan.getWarningsList().stream().map(hidden).toList())
-                        .build(),
+                ConsequenceLists.hiding(hidden, plan),
                 parsed.warnings().stream().map(hidden).toList(),
                 lost,
                 ready ? fingerprint(form) + plan.getPlanId() : "",
@@ -172,6 +169,7 @@ record Deployment(Calls calls) {
         return ApplyStackRequest.newBuilder()
                 .setStack(parsed.specs())
                 .setPrune(form.has("prune"))
+                .setShowsConsequences(true)
                 .setResolveImage(ResolveImage.CHANGED)
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .setInputs(edited.toKeep())

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.AuditSubject;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowedStack;
@@ -57,7 +58,9 @@ record FollowActions(Calls calls) {
                 && preview.plan().getActionsList().stream()
                         .allMatch(action -> action.getAction() == StackAction.Action.UNCHANGED);
         var plan = PlanView.of(
-                preview.plan().toBuilder().clearWarnings().build(),
+                ConsequenceLists.hiding(hidden, preview.plan()).toBuilder()
+                        .clearWarnings()
+                        .build(),
                 warnings,
                 List.of(),
                 unchanged ? "" : fingerprint(form) + preview.plan().getPlanId(),
@@ -103,6 +106,7 @@ record FollowActions(Calls calls) {
                 .toList();
         return FollowStackRequest.newBuilder()
                 .setName(form.text("stack").strip())
+                .setShowsConsequences(true)
                 .setSource(stored.getSource().toBuilder()
                         .setUrl(form.text("url").strip())
                         .setBranch(form.text("branch").strip())

@@ -69,7 +69,10 @@ record ReplacementActions(Calls calls) {
     }
 
     private static UpdateServiceRequest.Builder request(Form form) {
-        return UpdateServiceRequest.newBuilder().setId(form.text("id")).setVersion(form.number("version"));
+        return UpdateServiceRequest.newBuilder()
+                .setId(form.text("id"))
+                .setVersion(form.number("version"))
+                .setShowsConsequences(form.has(ServiceFormActions.PLANNED));
     }
 
     /** 0 for the previous spec. */

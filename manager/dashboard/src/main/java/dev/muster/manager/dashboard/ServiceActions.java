@@ -200,7 +200,10 @@ record ServiceActions(Calls calls) {
         form.requireConfirmation(name(service));
         calls.call(
                 ControlCalls.removeService(),
-                RemoveServiceRequest.newBuilder().setId(service.getId()).build());
+                RemoveServiceRequest.newBuilder()
+                        .setId(service.getId())
+                        .setShowsConsequences(true)
+                        .build());
         return new Done(name(service) + " is removed.").thenGoTo("/services");
     }
 }

@@ -129,6 +129,7 @@ record ServiceFormActions(Calls calls) {
 
     private static CreateServiceRequest creation(ServiceSpec spec) {
         return CreateServiceRequest.newBuilder()
+                .setShowsConsequences(true)
                 .setSpec(spec)
                 .setResolveImage(true)
                 .build();
@@ -139,6 +140,7 @@ record ServiceFormActions(Calls calls) {
         return UpdateServiceRequest.newBuilder()
                 .setId(before.getId())
                 .setVersion(form.number("version"))
+                .setShowsConsequences(true)
                 .setSpec(read.spec())
                 .setResolveImage(read.looksUp()
                         || !read.spec().getTask().getContainer().getImage().equals(image))
@@ -169,7 +171,12 @@ record ServiceFormActions(Calls calls) {
                             " ", plan.warnings().stream().map(Words::sentence).toList()));
         }
         var save = new FormPlanView.Save(path, planned(form, plan), "/services/" + Names.of(read.spec()));
-        return html(FormPlanView.of(read.changes(), List.of(new FormPlanView.Planned(read, plan)), networkNames, save));
+        return html(FormPlanView.of(
+                read.changes(),
+                plan.consequences(),
+                List.of(new FormPlanView.Planned(read, plan)),
+                networkNames,
+                save));
     }
 
     static Html refused(ServiceForm.Result read, RpcFailure refusal) {

@@ -57,7 +57,10 @@ record StackActions(Calls calls) {
     }
 
     private static RollBackStackRequest.Builder rollback(Form form) {
-        return RollBackStackRequest.newBuilder().setName(form.text("stack")).setTo(form.number("to"));
+        return RollBackStackRequest.newBuilder()
+                .setName(form.text("stack"))
+                .setTo(form.number("to"))
+                .setShowsConsequences(true);
     }
 
     private Html planRollback(Form form) {
@@ -95,7 +98,10 @@ record StackActions(Calls calls) {
         }
         int removed = calls.call(
                         ControlCalls.removeStack(),
-                        RemoveStackRequest.newBuilder().setNamespace(stack).build())
+                        RemoveStackRequest.newBuilder()
+                                .setNamespace(stack)
+                                .setShowsConsequences(form.has("services"))
+                                .build())
                 .getActionsCount();
         return new Done(stack + " is removed: " + removed + (removed == 1 ? " object." : " objects."))
                 .thenGoTo("/stacks");

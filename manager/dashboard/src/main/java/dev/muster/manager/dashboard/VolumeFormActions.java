@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
@@ -45,9 +46,13 @@ record VolumeFormActions(Calls calls) {
             return ServiceFormActions.mistakes(first.mistakes());
         }
         List<FormPlanView.Planned> planned = new ArrayList<>();
+        List<Consequence> consequences = List.of();
         try {
             changing(all)
                     .forEach(one -> planned.add(new FormPlanView.Planned(one.read(), calls.preview(one.request()))));
+            if (!planned.isEmpty()) {
+                consequences = PreparedChange.consequences(prepared(changing(all)));
+            }
         } catch (RpcFailure refusal) {
             return ServiceFormActions.refused(first, refusal);
         }
@@ -59,7 +64,8 @@ record VolumeFormActions(Calls calls) {
                 "/do/volume-settings",
                 FormFields.with(form.without(name -> !form.has(name)).fields(), ServiceFormActions.PLANNED, id),
                 "/volumes/" + Query.encoded(form.text("volume")));
-        return ServiceFormActions.html(FormPlanView.of(first.changes(), planned, network -> network, save));
+        return ServiceFormActions.html(
+                FormPlanView.of(first.changes(), consequences, planned, network -> network, save));
     }
 
     /** All plans are checked before the first service is changed. */
@@ -70,7 +76,7 @@ record VolumeFormActions(Calls calls) {
         if (updates.isEmpty()) {
             return Done.NO_CHANGE;
         }
-        var changes = updates.stream().map(one -> calls.prepare(one.request())).toList();
+        var changes = prepared(updates);
         var plans = changes.stream().map(PreparedChange::plan).toList();
         if (!form.text(ServiceFormActions.PLANNED).equals(id(form, plans))) {
             throw Form.changed();
@@ -91,6 +97,10 @@ record VolumeFormActions(Calls calls) {
             done.add(name);
         }
         return new Done("The settings of " + form.text("volume") + " are saved in " + Words.few(done) + ".");
+    }
+
+    private List<PreparedChange> prepared(List<Update> updates) {
+        return updates.stream().map(one -> calls.prepare(one.request())).toList();
     }
 
     private static List<Update> changing(List<Update> all) {
@@ -114,8 +124,10 @@ record VolumeFormActions(Calls calls) {
             if (version <= service.getSpecChangedAfter() || !use.isMounted()) {
                 throw Form.changed();
             }
-            requests.add(
-                    UpdateServiceRequest.newBuilder().setId(service.getId()).setVersion(version));
+            requests.add(UpdateServiceRequest.newBuilder()
+                    .setId(service.getId())
+                    .setVersion(version)
+                    .setShowsConsequences(true));
             uses.add(use);
         }
         var typed = form.without(

@@ -15,9 +15,12 @@ import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.dashboard.view.FormFields;
+import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -222,7 +225,7 @@ class LabelFormsTest {
         assertThat(added)
                 .contains(
                         "Add route shop.example.com/admin",
-                        "shop.example.com/admin is then for clients in 10.0.0.0/8, 192.0.2.0/24. Today it is for everybody.",
+                        "shop.example.com/admin is for clients in 10.0.0.0/8, 192.0.2.0/24 instead of everybody.",
                         "No task restarts.",
                         "--label-add muster.route.2=shop.example.com/admin,allow=192.0.2.0/24,allow=10.0.0.0/8 web");
         save(added);
@@ -230,11 +233,36 @@ class LabelFormsTest {
         String removed = plan("web", Map.of(row("muster.route.2") + ".remove", "1"));
         assertThat(removed)
                 .contains(
-                        "shop.example.com/admin is then for everybody.",
+                        "shop.example.com/admin is open to all addresses.",
                         "# Remove services.web.deploy.labels.muster.route.2");
         save(removed);
 
         assertThat(labels("web")).isEqualTo(Map.of("muster.route", "shop.example.com, Port =81,sticky=true"));
+    }
+
+    @Test
+    void theStackEditorAndTheDialogsSayThatWhatFormsHaveAddedIsLost() {
+        var file = new HashMap<>(Map.of(
+                "stack",
+                "shop",
+                "file",
+                "{services: {app: {image: app, volumes: ['data:/data']}}, volumes: {data: {}}}"));
+        String previewed = post("preview", file).replaceFirst("(?s).*name=\"previewed\" value=\"([^\"]+)\".*", "$1");
+        post("deploy", FormFields.with(file, "previewed", previewed));
+        save(plan("shop_app", Map.of("route.new1.host", "app.example.com")));
+        post(
+                "volume-settings",
+                RenderedForm.fields(
+                        post("plan-volume-settings", form("volumes/shop_data", Map.of("muster.backup", "@daily")))));
+        String[] losses = {"shop_data is no longer backed up.", "app.example.com is no longer served."};
+
+        assertThat(post("preview", file))
+                .containsSubsequence("It takes 2 things away.", losses[0], losses[1], "<table");
+        assertThat(get("/view/stacks/shop")).containsSubsequence(losses);
+        assertThat(get("/view/services/shop_app")).containsSubsequence(losses);
+        var service = cluster.state().serviceNamed("shop_app").orElseThrow();
+        assertThat(post("plan-rollback", FormFields.with(ServiceView.fields(service), "revision", "1")))
+                .contains(losses[0]);
     }
 
     @Test
@@ -307,6 +335,8 @@ class LabelFormsTest {
         assertThat(volumeLabels("db"))
                 .isEqualTo(Map.of("muster.backup", "@daily", "muster.backup.keep", "daily=7,weekly=4,monthly=6"))
                 .isEqualTo(volumeLabels("report"));
+        assertThat(post("plan-volume-settings", form("volumes/data", Map.of("muster.backup", ""))))
+                .contains("data is no longer backed up.");
         assertThat(get("/view/services/db/settings"))
                 .contains("/settings#backups", "Automatic certificates are off", "also mounted by report");
     }

@@ -1,60 +1,56 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.Consequence;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.Names;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.label.Label;
+import dev.muster.api.ShownText;
 import dev.muster.api.label.RouteLabels;
-import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.consequence.Consequences;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Something that happens when a form is saved.
+ * Something that a change brings about, as a sentence.
  *
  * @param warns whether clients are affected, or a protection ends
  */
 public record Effect(String text, boolean warns) {
 
-    /** What a change means for the clients of routes, for hooks and for the data in volumes. */
+    /** The managers' list in its order, without the tasks: each plan says more about those. */
+    public static List<Effect> of(List<Consequence> consequences) {
+        return ConsequenceLists.without(Consequence.Type.TASKS, consequences).stream()
+                .map(Effect::of)
+                .toList();
+    }
+
+    /** The same for a dialog whose title says that the services are removed. */
+    public static List<Effect> ofRemoval(ClusterState state, List<Service> services) {
+        return of(ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, Consequences.ofRemoval(state, services)));
+    }
+
+    /** The others begin with a name, which keeps its case. */
+    private static Effect of(Consequence consequence) {
+        String text = ShownText.line(consequence.getText());
+        return new Effect(
+                switch (consequence.getType()) {
+                    case PORT_CLOSES, PORT_CHANGES, SERVICE_REMOVED -> Words.sentence(text);
+                    default -> text + ".";
+                },
+                consequence.getLoss());
+    }
+
+    /** What the form's routes and hooks mean for the start and the end of tasks. */
     public static List<Effect> between(ServiceSpec before, ServiceSpec after) {
-        List<Effect> effects = new ArrayList<>(RouteAccess.between(before, after));
+        List<Effect> effects = new ArrayList<>();
         if (!Names.of(before).isEmpty() && !RouteLabels.ports(before).equals(RouteLabels.ports(after))) {
             effects.add(
                     new Effect("A task opens the ports of its routes when it starts, so this needs new tasks.", false));
         }
         effects.addAll(HookTables.effects(before, after));
-        for (String volume : DeclaredSettings.volumes(before)) {
-            onVolume(
-                            volume,
-                            DeclaredSettings.volumeLabels(before, volume),
-                            DeclaredSettings.volumeLabels(after, volume))
-                    .forEach(text -> effects.add(new Effect(text, true)));
-        }
         return effects;
-    }
-
-    private static List<String> onVolume(String name, Map<String, String> before, Map<String, String> after) {
-        List<String> texts = new ArrayList<>();
-        if (ends(VolumeLabels.BACKUP, before, after)) {
-            texts.add("This service no longer asks for backups of " + name + ".");
-        }
-        if (ends(VolumeLabels.STANDBY, before, after)) {
-            texts.add("This service no longer asks for a standby copy of " + name + ".");
-        }
-        var kept = VolumeLabels.KEEP.of(after).orElse(Map.of());
-        if (VolumeLabels.KEEP.of(before).orElse(Map.of()).entrySet().stream()
-                .anyMatch(period -> kept.getOrDefault(period.getKey(), 0) < period.getValue())) {
-            texts.add("Backups of " + name + " that the new numbers do not keep will be deleted.");
-        }
-        if (VolumeLabels.MAY_START_EMPTY.of(after).orElse(false)
-                && !VolumeLabels.MAY_START_EMPTY.of(before).orElse(false)) {
-            texts.add("A task may then start on another node, where " + name + " is empty.");
-        }
-        return texts;
-    }
-
-    private static boolean ends(Label<?> label, Map<String, String> before, Map<String, String> after) {
-        return before.containsKey(label.key()) && !after.containsKey(label.key());
     }
 }

@@ -5,6 +5,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.RouteSpec;
+import dev.muster.manager.consequence.RouteAudience;
 import dev.muster.manager.dashboard.form.Table.Column;
 import dev.muster.manager.dashboard.form.Table.Flags;
 import dev.muster.manager.dashboard.form.Table.Look;
@@ -121,7 +122,7 @@ final class RouteTable {
             Route route = RouteSpec.parse(text);
             return (route.getRedirect().isEmpty() ? "Port " + route.getPort() : "Redirects to " + route.getRedirect())
                     + (route.getTls() == Route.Tls.OFF ? " · HTTP" : " · HTTPS") + " · for "
-                    + RouteAccess.audience(route);
+                    + RouteAudience.of(route);
         } catch (SyntaxFailure failure) {
             return "Has no effect: " + failure.getMessage();
         }

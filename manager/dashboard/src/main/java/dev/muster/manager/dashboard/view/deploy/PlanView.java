@@ -6,6 +6,7 @@ import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.text.Words;
@@ -22,7 +23,13 @@ import java.util.stream.Stream;
  * @param previewed identifies exactly the previewed content; empty if it cannot be deployed
  */
 public record PlanView(
-        Mark mark, String sentence, List<Change> changes, List<Note> notes, List<Lost> lost, String previewed) {
+        Mark mark,
+        String sentence,
+        List<Effect> effects,
+        List<Change> changes,
+        List<Note> notes,
+        List<Lost> lost,
+        String previewed) {
     /** A headline has room for this many names. */
     private static final int MAX_NAMED = 3;
 
@@ -70,6 +77,7 @@ public record PlanView(
                 Mark.BAD,
                 problems.size() == 1 ? "The file has an error." : "The file has " + problems.size() + " errors.",
                 List.of(),
+                List.of(),
                 problems.stream().map(problem -> note(problem, one)).toList(),
                 List.of(),
                 "");
@@ -92,6 +100,7 @@ public record PlanView(
                 Mark.BAD,
                 "The cluster refuses this stack.",
                 List.of(),
+                List.of(),
                 reasons.stream().map(Note::of).toList(),
                 List.of(),
                 "");
@@ -99,7 +108,7 @@ public record PlanView(
 
     /** There is no mistake, but the user has yet to do something. */
     public static PlanView waiting(String sentence) {
-        return new PlanView(Mark.WARN, sentence, List.of(), List.of(), List.of(), "");
+        return new PlanView(Mark.WARN, sentence, List.of(), List.of(), List.of(), List.of(), "");
     }
 
     /** Names the files and variables that the user has yet to give. */
@@ -153,6 +162,11 @@ public record PlanView(
         if (!changes.isEmpty() && changes.stream().allMatch(Change::created)) {
             sentence = "This creates " + Words.count(changes.size(), "object.", "objects.");
         }
+        List<Effect> effects = Effect.of(response.getConsequencesList());
+        List<Effect> losses = effects.stream().filter(Effect::warns).toList();
+        if (!losses.isEmpty()) {
+            sentence += " It takes " + Words.count(losses.size(), "thing", "things") + " away.";
+        }
         var notes = new ArrayList<>(warnings);
         notes.addAll(response.getWarningsList());
         List<String> needed =
@@ -163,8 +177,9 @@ public record PlanView(
                     : needed.size() + " variables need a value.";
         }
         return new PlanView(
-                !lost.isEmpty() ? Mark.WARN : changes.isEmpty() ? Mark.OK : Mark.RUN,
+                !lost.isEmpty() || !losses.isEmpty() ? Mark.WARN : changes.isEmpty() ? Mark.OK : Mark.RUN,
                 sentence,
+                effects,
                 changes,
                 notes.stream().map(Note::of).toList(),
                 lost,

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.service;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.manager.control.service.PreparedChange;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What saving a form would do, to one service or to all that mount a volume. Pure.
@@ -46,10 +48,15 @@ public record FormPlanView(
     /**
      * The plan of the edits, for at least one service.
      *
+     * @param consequences of all of them together
      * @param networkNames the name of a network, by its id
      */
     public static FormPlanView of(
-            List<Change> edited, List<Planned> all, UnaryOperator<String> networkNames, Save save) {
+            List<Change> edited,
+            List<Consequence> consequences,
+            List<Planned> all,
+            UnaryOperator<String> networkNames,
+            Save save) {
         Planned first = all.getFirst();
         boolean creates = Names.of(first.form().before()).isEmpty();
         boolean stops = !creates
@@ -62,8 +69,9 @@ public record FormPlanView(
         return new FormPlanView(
                 edited,
                 count,
-                all.stream()
-                        .flatMap(one -> effects(one, creates, all.size() > 1).stream())
+                Stream.concat(
+                                Effect.of(consequences).stream(),
+                                all.stream().flatMap(one -> effects(one, creates, all.size() > 1).stream()))
                         .distinct()
                         .toList(),
                 all.stream()

@@ -5,6 +5,7 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Problem;
@@ -45,7 +46,8 @@ public record ServiceHead(
         Optional<UpdateView> update,
         Optional<CanaryView> canary,
         Automation automation,
-        ServiceMenu menu) {
+        ServiceMenu menu,
+        List<Effect> removal) {
     private static final int MAX_ADDRESSES = 2;
 
     /** A route or a published port. Its link is empty if a browser cannot open it. */
@@ -83,7 +85,8 @@ public record ServiceHead(
                 update,
                 canary,
                 automation,
-                ServiceMenu.of(service, health, update, automation));
+                ServiceMenu.of(service, health, update, automation),
+                Effect.ofRemoval(model.state(), List.of(service)));
     }
 
     private static String counts(Service service, ServiceHealth health) {

@@ -5,6 +5,7 @@ import dev.muster.api.PreStartStatus;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.control.service.PreparedChange;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.text.Words;
@@ -23,6 +24,7 @@ import java.util.Map;
 public record ServicePlanView(
         String name,
         String title,
+        List<Effect> effects,
         List<PlanView.Field> changes,
         String tasks,
         List<String> warnings,
@@ -39,6 +41,7 @@ public record ServicePlanView(
         return new ServicePlanView(
                 name,
                 "Restart " + name + "?",
+                Effect.of(plan.consequences()),
                 List.of(),
                 tasks(plan, false),
                 warnings(plan),
@@ -76,6 +79,7 @@ public record ServicePlanView(
         return new ServicePlanView(
                 name,
                 title,
+                Effect.of(plan.consequences()),
                 plan.changes().stream().map(PlanView::field).toList(),
                 extraTasks + tasks(plan, false),
                 warnings(plan),

@@ -8,6 +8,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
@@ -53,7 +54,8 @@ public record StackView(
         FollowView following,
         List<Resource> others,
         Optional<Deployed> deployed,
-        List<String> changed)
+        List<String> changed,
+        List<Effect> removal)
         implements PageView {
     private static final int MAX_SERVICES = 100;
 
@@ -83,11 +85,10 @@ public record StackView(
         if (followed.isEmpty() && health.isEmpty() && others.isEmpty() && record.isEmpty()) {
             return Optional.empty();
         }
-        var data = DataAtRisk.of(
-                model,
-                health.stream()
-                        .map(one -> state.service(one.id()).orElseThrow())
-                        .toList());
+        var services = health.stream()
+                .map(one -> state.service(one.id()).orElseThrow())
+                .toList();
+        var data = DataAtRisk.of(model, services);
 
         var deploys = Deploys.of(model, name);
         var addresses = Address.of(model, health);
@@ -118,7 +119,8 @@ public record StackView(
                         reads ? stack.getFilesList() : List.of())),
                 record.filter(_ -> followed.isEmpty())
                         .map(stack -> changed(state, stack, health))
-                        .orElse(List.of())));
+                        .orElse(List.of()),
+                Effect.ofRemoval(state, services)));
     }
 
     /** Selects the problems of the stack and of its parts. */
@@ -134,7 +136,7 @@ public record StackView(
             case DEPLOY, STACK -> problem.getId().equals(name);
             case SERVICE, UPDATE -> services.contains(problem.getId());
             case ROUTE -> hosts.contains(problem.getId());
-            case VOLUME, BACKUP, STANDBY -> volumes.contains(problem.getName());
+            case VOLUME, BACKUP, STANDBY, LOSS -> volumes.contains(problem.getName());
             default -> false;
         };
     }

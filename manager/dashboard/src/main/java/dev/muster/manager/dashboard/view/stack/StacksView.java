@@ -86,7 +86,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
             Stream<String> stacks = switch (problem.getTopic()) {
                 case DEPLOY, STACK -> Stream.of(problem.getId());
                 case UPDATE -> state.service(problem.getId()).stream().map(StacksView::stackOf);
-                case VOLUME, BACKUP, STANDBY ->
+                case VOLUME, BACKUP, STANDBY, LOSS ->
                     uses.getOrDefault(problem.getName(), List.of()).stream().map(use -> stackOf(use.service()));
                 default -> Stream.empty();
             };
@@ -96,7 +96,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
     }
 
     private static boolean isOfVolume(HealthProblem problem) {
-        return List.of(Topic.VOLUME, Topic.BACKUP, Topic.STANDBY).contains(problem.getTopic());
+        return List.of(Topic.VOLUME, Topic.BACKUP, Topic.STANDBY, Topic.LOSS).contains(problem.getTopic());
     }
 
     private static String stackOf(Service service) {

@@ -71,11 +71,13 @@ public record VolumeView(
                 .toList();
         var uses = VolumeGroup.uses(state);
         // Wrong data has the summary, and a section of its own.
-        var problems = use.records().stream()
-                .flatMap(volume ->
-                        model
-                                .problems(volume.getId(), HealthProblem.Topic.BACKUP, HealthProblem.Topic.STANDBY)
-                                .stream())
+        var problems = Stream.concat(
+                        use.records().stream()
+                                .flatMap(volume -> model
+                                        .problems(
+                                                volume.getId(), HealthProblem.Topic.BACKUP, HealthProblem.Topic.STANDBY)
+                                        .stream()),
+                        VolumesView.losses(model, name))
                 .toList();
         return Optional.of(new VolumeView(
                 summary(row, locations, cause(state, use)).with(problems),

@@ -177,10 +177,25 @@ public record VolumesView(
                 locations.stream().limit(MAX_NODES).toList(),
                 Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()),
-                use.records().stream()
-                        .flatMap(volume ->
-                                model.problems(volume.getId(), Topic.VOLUME, Topic.BACKUP, Topic.STANDBY).stream())
+                Stream.concat(
+                                use.records().stream()
+                                        .flatMap(
+                                                volume -> model
+                                                        .problems(
+                                                                volume.getId(),
+                                                                Topic.VOLUME,
+                                                                Topic.BACKUP,
+                                                                Topic.STANDBY)
+                                                        .stream()),
+                                losses(model, name))
                         .toList());
+    }
+
+    static Stream<Problem> losses(PageModel model, String name) {
+        return model
+                .problems(problem ->
+                        problem.getTopic() == Topic.LOSS && problem.getName().equals(name))
+                .stream();
     }
 
     /** The nodes on which the volume has content or is mounted. A recorded home wins over what nodes report. */
