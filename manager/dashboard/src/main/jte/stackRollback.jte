@@ -5,15 +5,17 @@
 @import java.util.Map
 @param String stack
 @param long to
+@param boolean current
 @param PlanView plan
 @param List<DeployRecord> history
 @template.dialog(
   id = "stack-rollback",
   path = "/do/roll-back-stack",
   title = "Roll " + stack + " back to deploy " + to + "?",
-  command = "muster stack rollback --to " + to + " " + stack,
-  button = "Roll back",
-  fields = Map.of("stack", stack, "to", Long.toString(to), "plan", plan.previewed()),
+  command = "muster stack rollback " + (current ? "--current-content " : "") + "--to " + to + " " + stack,
+  button = current ? "Roll back with today's content" : "Roll back",
+  fields = Map.of(
+    "stack", stack, "to", Long.toString(to), "plan", plan.previewed(), "current", Boolean.toString(current)),
   content = @`
     <p>
       @for(var deploy : history)

@@ -240,6 +240,9 @@ class GuideStackLifeIT {
         assertThat(greeting()).isEqualTo("two");
         guide.type("muster service rollback greeter").ok();
         assertThat(greeting()).isEqualTo("one");
+        guide.type("echo three | muster config update greeting - && muster service rollback --to 2 greeter")
+                .ok();
+        assertThat(greeting()).isEqualTo("two");
         guide.type("muster service rm greeter && muster config rm greeting").ok();
     }
 

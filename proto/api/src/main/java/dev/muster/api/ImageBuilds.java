@@ -31,6 +31,15 @@ public final class ImageBuilds {
                 : Optional.of(container.getImageId());
     }
 
+    /** Whether the later spec has another build under the same name, so that nodes no longer have the earlier one. */
+    public static boolean replaces(ServiceSpec later, ServiceSpec earlier) {
+        var image = later.getTask().getContainer().getImage();
+        return image.equals(earlier.getTask().getContainer().getImage())
+                && id(later).isPresent()
+                && id(earlier).isPresent()
+                && !id(later).equals(id(earlier));
+    }
+
     public static ServiceSpec withId(ServiceSpec spec, Optional<String> id) {
         if (id.isEmpty() && id(spec).isEmpty()) {
             return spec;

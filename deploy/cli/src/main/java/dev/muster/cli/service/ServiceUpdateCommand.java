@@ -95,7 +95,8 @@ final class ServiceUpdateCommand {
 
     static Flags rollbackFlags() {
         return waitFlags()
-                .count("to", "0", "Roll back to this revision (see `service history`); the replica count is kept");
+                .count("to", "0", "Roll back to this revision (see `service history`); the replica count is kept")
+                .bool("current-content", "Use what the names of its secrets, configs and image mean today");
     }
 
     static void rollback(Invocation invocation) {
@@ -105,6 +106,7 @@ final class ServiceUpdateCommand {
                 .setVersion(service.getMeta().getVersion())
                 .setRollback(true)
                 .setToRevision(invocation.arguments().findNumber("to").orElse(0L))
+                .setCurrentContent(invocation.has("current-content") && invocation.is("current-content"))
                 .build();
         try {
             finish(invocation, send(invocation, request));

@@ -66,6 +66,7 @@ final class StackHistory {
     static Flags rollbackFlags() {
         return new Flags()
                 .text("to", "The number of a deploy in `stack history` (default: the previous successful deploy)")
+                .bool("current-content", "Use what the names of images and external secrets and configs mean today")
                 .bool("dry-run", "Show the plan, and change nothing")
                 .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
                 .quiet("Do not show progress");
@@ -74,7 +75,10 @@ final class StackHistory {
     /** Does exactly what the plan has shown, or nothing. */
     static void rollBack(Invocation invocation) {
         String stack = StackDeploy.checkedName(invocation.first());
-        var request = RollBackStackRequest.newBuilder().setName(stack).setShowsConsequences(true);
+        var request = RollBackStackRequest.newBuilder()
+                .setName(stack)
+                .setShowsConsequences(true)
+                .setCurrentContent(invocation.is("current-content"));
         if (invocation.has("to")) {
             if (!invocation.text("to").matches("[1-9][0-9]{0,17}")) {
                 throw new CommandFailure("--to takes the number of a deploy: see `muster stack history " + stack + "`");

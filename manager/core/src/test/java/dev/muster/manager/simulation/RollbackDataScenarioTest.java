@@ -125,7 +125,10 @@ class RollbackDataScenarioTest extends StackScenario {
     void aJobThatHasRunAgainByHandCountsAsAMigration() {
         deploy("one", service("api", "v1"), migration("ends"));
         deploy("one", service("api", "v2"), migration("ends"));
-        assertThat(rollBack(1, true).getPlan().getWarningsList()).isEmpty();
+        assertThat(rollBack(1, true).getPlan().getWarningsList())
+                .singleElement()
+                .asString()
+                .startsWith("image v1 has no");
 
         cluster.update(
                 "shop_job", spec -> spec.setTask(spec.getTask().toBuilder().setForceUpdate(1)));

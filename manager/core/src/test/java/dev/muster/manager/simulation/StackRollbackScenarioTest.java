@@ -103,7 +103,9 @@ class StackRollbackScenarioTest extends StackScenario {
         assertThat(plan.getWarningsList())
                 .containsExactly(
                         "service shop_new is removed",
-                        "secret shop_key gets its earlier value, which must still be valid");
+                        "secret shop_key gets its earlier value, which must still be valid",
+                        "image v1 has no recorded digest, so shop_api gets what that name means today",
+                        "image v1 has no recorded digest, so shop_old gets what that name means today");
         assertThat(List.of(password("api"), password("old"))).containsOnly("one");
         assertThat(images("api")).containsExactly("v1", "v1");
         assertThat(cluster.state().services().values())

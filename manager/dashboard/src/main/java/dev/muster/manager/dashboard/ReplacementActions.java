@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
+import java.util.LinkedHashMap;
 
 /** Restarts and rollbacks of a service: first the plan, then exactly that change. One request. */
 record ReplacementActions(Calls calls) {
@@ -40,13 +41,16 @@ record ReplacementActions(Calls calls) {
 
     private Html planRollback(Form form) {
         Service service = service(form);
-        var plan = rollbackOf(form).plan();
-        return html(ServicePlanView.ofRollback(plan, service, revision(form), form.has("retry"), planned(form, plan)));
+        var shown = RollbackPlan.of(current -> rollbackOf(form, current).plan());
+        var fields = new LinkedHashMap<>(planned(form, shown.plan()));
+        fields.put(RollbackPlan.CURRENT, Boolean.toString(shown.current()));
+        return html(ServicePlanView.ofRollback(
+                shown.plan(), service, revision(form), form.has("retry"), shown.current(), fields));
     }
 
     private Done rollBack(Form form) {
         Service service = service(form);
-        apply(form, rollbackOf(form));
+        apply(form.without(RollbackPlan.CURRENT::equals), rollbackOf(form, RollbackPlan.isCurrent(form)));
         if (form.has("retry")) {
             return new Done(UsedBy.name(service) + " tries revision " + revision(form) + " again.");
         }
@@ -63,9 +67,12 @@ record ReplacementActions(Calls calls) {
                 request(form).setSpec(ServiceActions.restarted(service)).build());
     }
 
-    private PreparedChange rollbackOf(Form form) {
-        return calls.prepare(
-                request(form).setRollback(true).setToRevision(revision(form)).build());
+    private PreparedChange rollbackOf(Form form, boolean current) {
+        return calls.prepare(request(form)
+                .setRollback(true)
+                .setToRevision(revision(form))
+                .setCurrentContent(current)
+                .build());
     }
 
     private static UpdateServiceRequest.Builder request(Form form) {

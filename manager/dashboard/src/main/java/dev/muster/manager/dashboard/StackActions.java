@@ -64,21 +64,26 @@ record StackActions(Calls calls) {
     }
 
     private Html planRollback(Form form) {
-        var shown = calls.call(
-                ReleaseCalls.rollBackStack(), rollback(form).setDryRun(true).build());
+        var attempt = RollbackPlan.of(current -> calls.call(
+                ReleaseCalls.rollBackStack(),
+                rollback(form).setDryRun(true).setCurrentContent(current).build()));
+        var shown = attempt.plan();
         var plan = PlanView.of(
                 shown.getPlan(), List.of(), List.of(), shown.getPlan().getPlanId());
         var history = calls.call(
                 ReleaseCalls.stackHistory(),
                 StackHistoryRequest.newBuilder().setName(form.text("stack")).build());
         return new Html(Pages.write(out -> JtestackRollbackGenerated.render(
-                out, null, form.text("stack"), shown.getTo(), plan, history.getDeploysList())));
+                out, null, form.text("stack"), shown.getTo(), attempt.current(), plan, history.getDeploysList())));
     }
 
     private Done rollBack(Form form) {
         var done = calls.call(
                 ReleaseCalls.rollBackStack(),
-                rollback(form).setPlanId(form.text("plan")).build());
+                rollback(form)
+                        .setPlanId(form.text("plan"))
+                        .setCurrentContent(RollbackPlan.isCurrent(form))
+                        .build());
         return new Done(form.text("stack") + " rolls back to deploy " + done.getTo() + ".");
     }
 

@@ -8,6 +8,7 @@ import com.google.protobuf.TextFormat;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.GitSource;
 import dev.muster.api.Ids;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.ReplicatedJobMode;
@@ -41,6 +42,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -165,6 +167,20 @@ class ReleasePagesTest {
         assertThat(plan).contains("The canaries are removed. No task restarts.");
         press(plan, "rollback");
         assertThat(web()).contains("web is healthy.").doesNotContain("Promote…");
+    }
+
+    @Test
+    void aRollbacksDialogSaysWhatIsGoneAndOffersTodaysContent() throws IOException {
+        create(ImageBuilds.withId(Specs.replicated("web", 1).build(), Optional.of("sha256:1")).toBuilder(), Map.of());
+        cluster.update("web", spec -> ImageBuilds.withId(spec.build(), Optional.of("sha256:2")).toBuilder());
+        cluster.run(Duration.ofSeconds(30));
+
+        String plan = plan(web(), "back", "rollback");
+
+        assertThat(plan)
+                .contains("has been replaced by another build", "Roll back with today", "--current-content web");
+        press(plan, "rollback");
+        assertThat(cluster.service("web").getRevision()).isEqualTo(1);
     }
 
     @Test

@@ -132,6 +132,7 @@ public final class PreparedChange {
                         .map(network -> network.getSpec().getAnnotations().getName())
                         .or(() -> PredefinedNetwork.of(id).map(PredefinedNetwork::word))
                         .orElse(id),
+                id -> UsedPayload.version(state, id),
                 false);
         var dependents = changes.build().getChangesList().stream()
                 .filter(change -> change.getObject().hasService())
@@ -185,6 +186,7 @@ public final class PreparedChange {
         var spec = after.getSpec();
         var warnings = new ArrayList<>(requestWarnings);
         read.service(after.getId()).ifPresent(before -> warnings.addAll(UndoneChanges.ofService(state, before, after)));
+        read.service(after.getId()).ifPresent(before -> warnings.addAll(EarlierContent.rejected(read, before, spec)));
         spec.getTask()
                 .getContainer()
                 .getMountsList()

@@ -55,7 +55,8 @@ public final class ServiceHistory {
 
     /** Newest first, each with its differences from the one that it replaced. */
     public static List<ServiceVersion> of(ClusterState state, Service service, boolean showsValues) {
-        var differences = new Differences(id -> state.network(id).map(Names::of).orElse(id), showsValues);
+        var differences = new Differences(
+                id -> state.network(id).map(Names::of).orElse(id), id -> UsedPayload.version(state, id), showsValues);
         var revisions = state.revisions(service.getId()).values().stream()
                 .sorted(Comparator.comparingLong(ServiceRevision::getRevision))
                 .toList();
@@ -107,8 +108,8 @@ public final class ServiceHistory {
     }
 
     /**
-     * The service's spec with the content of an earlier revision. Secrets and configs are resolved by name, so their
-     * current versions are used. The current registry credentials are used too, if there are any.
+     * The service's spec with the content of an earlier revision. The current registry credentials are used, if there
+     * are any.
      */
     static ServiceSpec specAt(ClusterState state, Service service, long number) {
         var revision = state.revision(service.getId(), number)
@@ -123,16 +124,6 @@ public final class ServiceHistory {
         spec.getAnnotationsBuilder().clearLabels().putAllLabels(revision.getServiceLabelsMap());
         spec.getTaskBuilder().setForceUpdate(now.getTask().getForceUpdate());
         var container = spec.getTaskBuilder().getContainerBuilder();
-        container.getSecretsBuilderList().forEach(secret -> {
-            if (!secret.getSecretName().isEmpty()) {
-                secret.clearSecretId();
-            }
-        });
-        container.getConfigsBuilderList().forEach(config -> {
-            if (!config.getConfigName().isEmpty()) {
-                config.clearConfigId();
-            }
-        });
         if (now.getTask().getContainer().hasPull()) {
             container.setPull(now.getTask().getContainer().getPull());
         }

@@ -41,6 +41,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -273,17 +274,18 @@ public final class Services {
     private PreparedChange prepareRollback(UpdateServiceRequest request) {
         var read = transactions.read();
         var target = rolledBack(read, request).service().getSpec();
+        var warnings = new ArrayList<>(ServiceRollback.of(read, request).warnings(target));
+        pins.sharedNote(target).ifPresent(warnings::add);
         return new PreparedChange(
                 transactions,
                 request.getShowsConsequences(),
                 clock,
                 "RollbackService",
                 read,
-                pins.sharedNote(target).stream().toList(),
+                warnings,
                 (state, changes) -> {
                     var change = rolledBack(state, request);
                     var service = Lookup.service(state, request.getId());
-                    check(state, change.service().getSpec(), service.getId());
                     Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
                     return put(state, changes, change);
                 });
@@ -296,16 +298,8 @@ public final class Services {
     }
 
     private SpecChange rolledBack(ClusterState state, UpdateServiceRequest request) {
-        var service = Lookup.service(state, request.getId());
-        VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
-        long revision = request.getToRevision();
-        if (revision == 0) {
-            return SpecChange.rolledBack(service, clock.instant())
-                    .orElseThrow(() -> ControlFailure.precondition(
-                            "service " + request.getId() + " does not have a previous spec"));
-        }
-        var spec = ServiceHistory.specAt(state, service, revision);
-        return SpecChange.rolledBackTo(service, revision, check(state, spec, service.getId()), clock.instant());
+        var rollback = ServiceRollback.of(state, request);
+        return rollback.change(spec -> check(state, spec, rollback.service().getId()), clock.instant());
     }
 
     /** The revisions that are kept, with their differences. */

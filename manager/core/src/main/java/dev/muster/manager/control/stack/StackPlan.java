@@ -24,16 +24,19 @@ import dev.muster.manager.control.route.RouteAdmission;
 import dev.muster.manager.control.service.AutoscaledCount;
 import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
+import dev.muster.manager.control.service.EarlierContent;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.control.service.UsedPayload;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.StoredObjects;
 import dev.muster.manager.text.difference.Differences;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,8 +100,16 @@ final class StackPlan {
         this.dependents = new Dependents(state);
         this.ownership = new StackOwnership(state, stack);
         this.staying = new TreeMap<>(state.services());
-        this.differences = new Differences(this::networkName, showsValues);
+        this.differences = new Differences(this::networkName, this::payloadVersion, showsValues);
         this.serviceActions = new ServiceActions(state, differences);
+    }
+
+    private String payloadVersion(String id) {
+        return Stream.concat(versions.secrets().stream(), versions.configs().stream())
+                .filter(payload -> StoredObjects.key(payload).id().equals(id))
+                .map(UsedPayload::version)
+                .findFirst()
+                .orElseGet(() -> UsedPayload.version(state, id));
     }
 
     private String networkName(String id) {
@@ -333,6 +344,7 @@ final class StackPlan {
         var change = rollback.flatMap(back -> back.change(closed, wanted, now))
                 .orElseGet(() -> Services.changed(state, closed, wanted, now));
         var changed = Services.put(state, changes, change);
+        notes.addAll(EarlierContent.rejected(state, stored, wanted));
         deployed.add(changed);
         actions.add(serviceActions.of(StackAction.Action.UPDATE, changed));
     }

@@ -20,6 +20,7 @@ import dev.muster.api.label.ScheduleOptions;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.UndoneChanges;
+import dev.muster.manager.control.service.EarlierContent;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.revision.PreStarts;
 import dev.muster.manager.service.revision.SpecChange;
@@ -29,6 +30,7 @@ import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.StackDeploys;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -101,8 +103,22 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
 
     /** Puts the rollback into the change set. Refuses it if a plan is named, and it would now do something else. */
     RollBackStackResponse decide(ChangeSetBuilder changes, RollBackStackRequest request, RandomGenerator random) {
-        var spec = spec();
         var stack = target.getStack();
+        var restored = spec().toBuilder();
+        var gone = new ArrayList<String>();
+        var notes = new ArrayList<String>();
+        for (int i = 0; i < restored.getServicesCount(); i++) {
+            var deployed = new DeployedContent(state, target, restored.getServices(i));
+            var content = deployed.content(request.getCurrentContent());
+            gone.addAll(deployed.gone());
+            notes.addAll(content.notes());
+            restored.setServices(i, content.target());
+        }
+        if (!request.getCurrentContent()) {
+            EarlierContent.requireNoneGone(
+                    gone, "muster stack rollback --current-content --to " + target.getNumber() + " " + stack);
+        }
+        var spec = restored.build();
         var plan = new StackPlan(state, changes, spec, false, Optional.of(this), changes.at(), random)
                 .decide(spec.getServicesList(), true);
         if (request.getTo() == 0) {
@@ -129,6 +145,8 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
         response.getPlanBuilder()
                 .addAllActions(plan.actions())
                 .addAllWarnings(new RollbackWarnings(this).of(plan.actions()))
+                .addAllWarnings(gone)
+                .addAllWarnings(notes)
                 .addAllWarnings(plan.notes())
                 .addAllWarnings(UndoneChanges.ofStack(state, stack).stream().toList())
                 .setPlanId(PlanIds.of(state, stack, plan.actions(), spec.getServicesList()));

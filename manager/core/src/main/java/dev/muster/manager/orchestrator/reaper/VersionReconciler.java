@@ -22,9 +22,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Deletes earlier versions of secrets and configs that nothing needs any more: no service uses them, none would after a
- * rollback, no task is made from a revision that names them, and no deploy in the history of their stack has them. Older revisions do not keep them: a rollback to such a
- * revision gets the current versions. The current version of each name stays, used or not, because a user created it.
+ * Deletes earlier versions of secrets and configs that nothing needs any more: no kept revision of a service has them,
+ * and no deploy in the history of their stack. Once a user has removed the name, only the revisions in use keep them. The
+ * current version of each name stays, used or not, because a user created it.
  */
 public final class VersionReconciler implements ControlLoop {
     @Override
@@ -76,11 +76,13 @@ public final class VersionReconciler implements ControlLoop {
         var annotations = object instanceof Secret secret
                 ? secret.getSpec().getAnnotations()
                 : ((Config) object).getSpec().getAnnotations();
+        boolean named = state.idNamed(key.kind(), Names.withoutVersion(annotations.getName()))
+                .isPresent();
         return state.servicesUsing(key).isEmpty()
                 && !StackDeploys.keep(state, annotations, key.id())
                 && state.revisionsUsing(key).values().stream()
                         .noneMatch(revision -> state.service(revision.getServiceId())
-                                .filter(service -> KeptRevisions.inUse(state, service, revision))
+                                .filter(service -> named || KeptRevisions.inUse(state, service, revision))
                                 .isPresent());
     }
 }

@@ -5,6 +5,7 @@ import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
+import dev.muster.api.ImageBuilds;
 import dev.muster.api.JobStatus;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -202,7 +203,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     }
 
     /** The spec that a rollback restores. */
-    private static ServiceSpec previous(Service stored) {
+    public static ServiceSpec previous(Service stored) {
         return AutoscaleSpec.keepingCount(stored.getPreviousSpec(), stored.getSpec());
     }
 
@@ -225,8 +226,13 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         if (!stored.hasPreviousSpec()) {
             return Optional.empty();
         }
-        var rejected =
-                stored.getRevision() == stored.getPreviousRevision() ? stored : Rejections.with(stored, cause, now);
+        var lost = ImageBuilds.replaces(stored.getSpec(), stored.getPreviousSpec())
+                ? ". New tasks still get the new build of "
+                        + stored.getSpec().getTask().getContainer().getImage() + ": the earlier one is gone"
+                : "";
+        var rejected = stored.getRevision() == stored.getPreviousRevision()
+                ? stored
+                : Rejections.with(stored, cause + lost, now);
         var next = RolledBackDigests.noted(rejected, stored.getPreviousSpec())
                 .setSpec(previous(stored))
                 .setRevision(stored.getPreviousRevision())
@@ -237,9 +243,9 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .setSpecChangedAfter(stored.getMeta().getVersion());
         next.getUpdateStatusBuilder()
                 .setState(UpdateStatus.State.ROLLBACK_STARTED)
-                .setMessage(message.text())
+                .setMessage(message.text() + lost)
                 .clearReason()
-                .setRollbackCause(message.text())
+                .setRollbackCause(message.text() + lost)
                 .setRollbackReason(message.reason())
                 .clearCompletedAt();
         return Optional.of(new SpecChange(PreStarts.abandoned(stored, next.build()), Optional.empty()));

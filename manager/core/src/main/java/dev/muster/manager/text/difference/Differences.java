@@ -1,12 +1,14 @@
 package dev.muster.manager.text.difference;
 
 import com.google.protobuf.Message;
+import dev.muster.api.ConfigReference;
 import dev.muster.api.Driver;
 import dev.muster.api.FieldChange;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.Ipam;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Replicas;
+import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.text.difference.SpecFields.Value;
 import dev.muster.stack.grammar.ShellWords;
@@ -23,9 +25,11 @@ import java.util.function.UnaryOperator;
  * Lists the differences between two specs of the same kind. Contents of secrets and credentials are never shown.
  *
  * @param networkNames the name of a network, by its id
+ * @param versions the version of a secret or config, by its id; empty if that is not known
  * @param showsConfidential whether to show values that may be passwords: environment variables and driver options
  */
-public record Differences(UnaryOperator<String> networkNames, boolean showsConfidential) {
+public record Differences(
+        UnaryOperator<String> networkNames, UnaryOperator<String> versions, boolean showsConfidential) {
     /** Stands for a value that is not shown. */
     public static final String HIDDEN = "(hidden)";
 
@@ -40,6 +44,10 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
     /** Derived from the image, as its registry reports it. */
     private static final String PLATFORMS = "deploy.placement.platforms";
 
+    public Differences(UnaryOperator<String> networkNames, boolean showsConfidential) {
+        this(networkNames, _ -> "", showsConfidential);
+    }
+
     /** The changed fields: first the image, then the others by name. */
     public List<FieldChange> between(Message before, Message after) {
         var old = values(before);
@@ -53,13 +61,35 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
             var was = Optional.ofNullable(old.get(name));
             var is = Optional.ofNullable(now.get(name));
             if (!isRepetition(name) && !was.map(Value::exact).equals(is.map(Value::exact))) {
-                changes.add(change(name, was, is));
+                changes.add(change(name, was.map(one -> withVersion(one, is)), is.map(one -> withVersion(one, was))));
             }
         }
         if (changes.stream().anyMatch(change -> change.getField().equals(IMAGE))) {
             changes.removeIf(change -> change.getField().startsWith(PLATFORMS));
         }
         return changes;
+    }
+
+    /** Two references to a secret or config that differ in their versions say so. */
+    private Value withVersion(Value value, Optional<Value> other) {
+        var id = payloadId(value);
+        if (id.isEmpty()
+                || other.map(Differences::payloadId)
+                        .filter(one -> !one.isEmpty() && !one.equals(id))
+                        .isEmpty()) {
+            return value;
+        }
+        var version = versions.apply(id);
+        var text = value.text().equals(other.orElseThrow().text()) ? version : version + ", " + value.text();
+        return version.isEmpty() ? value : new Value(text, value.exact(), false);
+    }
+
+    private static String payloadId(Value value) {
+        return switch (value.exact()) {
+            case SecretReference secret -> secret.getSecretId();
+            case ConfigReference config -> config.getConfigId();
+            default -> "";
+        };
     }
 
     private static FieldChange change(String name, Optional<Value> before, Optional<Value> after) {

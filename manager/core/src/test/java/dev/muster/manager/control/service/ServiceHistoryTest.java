@@ -4,21 +4,16 @@ import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.FieldChange;
-import dev.muster.api.SecretReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ServiceVersion;
-import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.orchestrator.reaper.RemovalReconciler;
-import dev.muster.manager.orchestrator.reaper.VersionReconciler;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.write.CurrentActor;
 import java.util.List;
@@ -59,12 +54,11 @@ class ServiceHistoryTest {
     }
 
     private void tidy() {
-        for (var loop : List.<ControlLoop>of(new RemovalReconciler(), new VersionReconciler())) {
-            loop.decide(fixture.state(), ControlFixture.NOW, new Random(1), Touched.EVERYTHING)
-                    .changeSets()
-                    .forEach(changes ->
-                            assertThat(fixture.log.propose(changes).accepted()).isTrue());
-        }
+        new RemovalReconciler()
+                .decide(fixture.state(), ControlFixture.NOW, new Random(1), Touched.EVERYTHING)
+                .changeSets()
+                .forEach(changes ->
+                        assertThat(fixture.log.propose(changes).accepted()).isTrue());
     }
 
     private static String image(Service service) {
@@ -123,32 +117,5 @@ class ServiceHistoryTest {
         assertThat(web().getUpdateStatus().getState()).isEqualTo(UpdateStatus.State.ROLLBACK_STARTED);
         assertThat(image(web().toBuilder().setSpec(web().getPreviousSpec()).build()))
                 .isEqualTo("nginx:3");
-    }
-
-    @Test
-    void aReplacedSecretIsNotKeptForTheHistoryAndNotBroughtBack() {
-        var old = fixture.secret("key");
-        var spec = spec("web", "nginx:1");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addSecrets(SecretReference.newBuilder().setSecretName("key"));
-        fixture.service(spec);
-        fixture.control
-                .secrets()
-                .update(UpdateSecretRequest.newBuilder()
-                        .setId(old.getId())
-                        .setVersion(old.getMeta().getVersion())
-                        .setSpec(old.getSpec().toBuilder().setData(ByteString.copyFromUtf8("other")))
-                        .setReplace(true)
-                        .build());
-        update(web().getSpec().toBuilder().setTask(spec("web", "nginx:2").getTask()));
-        update(spec("web", "nginx:3"));
-        tidy();
-        assertThat(fixture.state().secret(old.getId())).isEmpty();
-
-        rollBack(1);
-        var now = fixture.state().secretNamed("key").orElseThrow();
-        assertThat(web().getSpec().getTask().getContainer().getSecrets(0).getSecretId())
-                .isEqualTo(now.getId());
     }
 }

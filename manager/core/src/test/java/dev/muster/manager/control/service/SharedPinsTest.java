@@ -2,6 +2,7 @@ package dev.muster.manager.control.service;
 
 import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
@@ -108,7 +109,7 @@ class SharedPinsTest {
     }
 
     @Test
-    void aRollbackToALostImageWarns() {
+    void aRollbackToALostImageIsRefusedUnlessTheUserInsists() {
         var services = fixture.control.services();
         var created = fixture.service(spec("web", "app@" + OLD));
         var request = UpdateServiceRequest.newBuilder()
@@ -117,11 +118,14 @@ class SharedPinsTest {
         var updated =
                 services.update(request.setSpec(spec("web", "app")).build()).getService();
 
-        var back = services.update(request.setVersion(updated.getMeta().getVersion())
-                .setRollback(true)
-                .build());
+        request.setVersion(updated.getMeta().getVersion()).setRollback(true);
 
-        assertThat(back.getWarningsList()).singleElement().asString().endsWith("share it again.");
+        assertThatThrownBy(() -> services.update(request.build()))
+                .hasMessageStartingWith("nothing was rolled back: no manager has the layers of the shared image app@");
+        assertThat(services.update(request.setCurrentContent(true).build())
+                        .getWarningsList()
+                        .getLast())
+                .endsWith("share it again.");
     }
 
     @Test

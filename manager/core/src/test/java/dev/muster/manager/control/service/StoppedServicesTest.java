@@ -74,7 +74,7 @@ class StoppedServicesTest {
                         .getWarningsList())
                 .contains(NOTE);
         assertThat(services.update(update().setRollback(true).build()).getWarningsList())
-                .containsExactly(NOTE);
+                .contains(NOTE);
         assertThat(web().hasStopped()).isTrue();
         assertThat(web().hasUpdateStatus()).isFalse();
     }

@@ -342,7 +342,7 @@ class StackPreviewTest {
             UPDATE s_key
               content: '' -> '' hidden
             UPDATE s_web
-              secrets.s_key: '' -> '' hidden
+              secrets.s_key: 'version 1' -> 'version 2'
               tasks: 3 replaced [s_web.1, s_web.2, s_web.3], 0 started, 0 stopped, 1 at a time
             """);
     }

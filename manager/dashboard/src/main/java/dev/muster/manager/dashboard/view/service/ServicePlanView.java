@@ -56,9 +56,15 @@ public record ServicePlanView(
      * Revision 0 stands for the previous spec.
      *
      * @param retry whether that revision has failed or was rolled back
+     * @param current whether content of that time is gone, so that the plan has today's
      */
     public static ServicePlanView ofRollback(
-            PreparedChange.Plan plan, Service service, long revision, boolean retry, Map<String, String> fields) {
+            PreparedChange.Plan plan,
+            Service service,
+            long revision,
+            boolean retry,
+            boolean current,
+            Map<String, String> fields) {
         var annotations = service.getSpec().getAnnotations();
         String name = annotations.getName();
         String extraTasks = "";
@@ -84,8 +90,9 @@ public record ServicePlanView(
                 extraTasks + tasks(plan, false),
                 warnings(plan),
                 plan.followed() ? "" : Stacks.of(annotations),
-                "muster service rollback " + (revision == 0 ? "" : "--to " + revision + " ") + name,
-                retry ? "Try again" : "Roll back",
+                "muster service rollback " + (current ? "--current-content " : "")
+                        + (revision == 0 ? "" : "--to " + revision + " ") + name,
+                (retry ? "Try again" : "Roll back") + (current ? " with today's content" : ""),
                 "/do/rollback",
                 fields);
     }
