@@ -46,7 +46,7 @@ releases_client() {
     clients+=($!)
 }
 
-# Prints the milliseconds from a broken canary's 100th answer to its last one.
+# Prints the milliseconds from a broken canary's third error, which decides its trial, to its last one.
 releases_broken_canary() {
     local clients=()
     releases_try broken traffic=20%
@@ -55,8 +55,8 @@ releases_broken_canary() {
     wait_until 120 releases_completed || die "the broken canary stays"
     sleep 3
     routes_stop_clients
-    awk '$2 == 500 { last = $1; if (++errors == 100) first = $1 } END { print (last - first) * 1000; exit errors < 100 || $1 - last < 1 }' \
-        "$dir/outside/load" || die "the broken canary got fewer than 100 requests, or still gets some"
+    awk '$2 == 500 { last = $1; if (++errors == 3) first = $1 } END { print (last - first) * 1000; exit errors < 3 || $1 - last < 1 }' \
+        "$dir/outside/load" || die "the broken canary got fewer than 3 requests, or still gets some"
 }
 
 releases_runs() { sleep 1 && [ "$(on 1 docker service ls --format '{{.Replicas}}' -f name=bench-web | cut -d/ -f1)" -ge "$1" ]; }
@@ -97,6 +97,6 @@ END
     routes_await "$routes_name"
     routes_losses releases
     for _ in $(seq "$rounds"); do releases_broken_canary; done |
-        percentiles releases.broken-canary ms "from its 100th answer with 500 to its last; $rounds rounds"
+        percentiles releases.broken-canary ms "from its third answer with 500 to its last; $rounds rounds"
     releases_fourfold
 }

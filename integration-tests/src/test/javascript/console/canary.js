@@ -43,7 +43,7 @@ step("a canary that answers with errors is rolled back, and the receiver is told
   await inspect("canary");
 
   await eventually(async () => assert.match((await request("/api/rows")).body, /^database nowhere/));
-  // The trial needs 100 requests. Its errors end with the rollback.
+  // The third error decides the trial. Its errors end with the rollback.
   await eventually(async () => {
     const answers = await Promise.all(Array.from({ length: 10 }, () => request("/api/rows")));
     assert.match(messages.join("\n"), /myapp_api was rolled back: the canaries failed/);

@@ -41,9 +41,12 @@
     path = "/do/promote-service",
     title = "Promote the canaries of " + name + "?",
     command = "muster service promote " + name,
-    button = "Promote",
+    button = view.canary().get().warning().isEmpty() ? "Promote" : "Promote anyway",
     fields = view.canary().get().fields(),
-    content = @`<p>${view.canary().get().effect()}</p>`)
+    content = @`
+      @template.warning(text = view.canary().get().warning())
+      <p>${view.canary().get().effect()}</p>
+    `)
 @endif
 @if(view.automation().scheduled())
   @template.dialog(

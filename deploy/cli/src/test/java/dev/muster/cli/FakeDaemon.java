@@ -79,9 +79,18 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     public Run run(String line, String input) {
+        return run(line, input, Terminal.NONE);
+    }
+
+    /** As a person who types that answer. */
+    public Run onTerminal(String line, String answer) {
+        return run(line, answer + "\n", new Terminal(true, true, 80));
+    }
+
+    private Run run(String line, String input, Terminal terminal) {
         List<String> words =
                 Stream.of(line.split(" ")).map(word -> word.replace('_', ' ')).toList();
-        return Run.of(words, input, Map.of("MUSTER_HOST", host()), directory, Terminal.NONE);
+        return Run.of(words, input, Map.of("MUSTER_HOST", host()), directory, terminal);
     }
 
     public Path directory() {

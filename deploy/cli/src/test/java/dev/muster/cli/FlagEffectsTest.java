@@ -66,6 +66,7 @@ class FlagEffectsTest {
             "image share --quiet",
             "registry trust --key",
             "service logs --run",
+            "service promote --yes",
             "container stats --no-stream",
             "container attach --sig-proxy",
             "container run --sig-proxy",

@@ -86,6 +86,29 @@ class ServiceCanaryTest {
     }
 
     @Test
+    void nothingAdvisesPromotingAFailingCanary() {
+        web(WAITING.replace("requests: 200 errors: 3", "requests: 2 errors: 2"));
+
+        assertThat(daemon.run("service update --force web").err())
+                .startsWith("web is not updated yet: the canary fails 2 of 2 requests.")
+                .contains("muster service rollback web")
+                .doesNotContain("promot");
+        assertThat(daemon.run("service ps web").err())
+                .contains("muster service rollback web")
+                .doesNotContain("promot");
+        var declined = daemon.onTerminal("service promote -d web", "");
+        assertThat(declined.status()).isEqualTo(1);
+        assertThat(declined.out()).contains("the canary fails 2 of 2 requests").endsWith("Promote anyway? [y/N] ");
+        assertThat(daemon.onTerminal("service promote -d --yes web", ""))
+                .isEqualTo(daemon.run("service promote -d web"))
+                .isEqualTo(
+                        new Run(
+                                0,
+                                "web\n",
+                                "WARNING: the canary fails 2 of 2 requests, and the promotion gives its version to all tasks.\n"));
+    }
+
+    @Test
     void promoteNamesTheTrial() {
         web(WAITING);
         assertThat(daemon.run("service promote -d web")).isEqualTo(new Run(0, "web\n", ""));

@@ -2,7 +2,7 @@ package dev.muster.api;
 
 /** What all parts read from the canary status of a service. Pure. */
 public final class Canaries {
-    /** Canaries are judged once they have had this many requests. With fewer, one error is more than a percent. */
+    /** The errors of canaries count as a share of at least this many requests. With fewer, one error is more than a percent. */
     public static final int MIN_REQUESTS = 100;
 
     private Canaries() {}

@@ -42,8 +42,11 @@ public final class ReleaseText {
                 + errors(errors, requests);
     }
 
-    /** The commands that end the trial of a service's canaries, a line each. */
-    public static String choices(String service) {
+    /** The commands that end the trial of a service's canaries, a line each. A failing one is not to be promoted. */
+    public static String choices(String service, boolean failing) {
+        if (failing) {
+            return "To remove the canaries: muster service rollback " + service;
+        }
         return "To continue the update: muster service promote " + service
                 + "\nTo remove the canaries: muster service rollback " + service;
     }

@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.CanarySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,15 @@ final class CanaryProgress {
             return new View(lines, false, Optional.empty());
         }
         String name = service.getSpec().getAnnotations().getName();
+        var failing = CanarySpec.failing(service);
         return new View(
                 lines,
                 false,
-                Optional.of(new View.End.Held(name + " is not updated yet: its canaries are waiting for promotion.\n"
+                Optional.of(new View.End.Held(name + " is not updated yet: "
+                        + failing.orElse("its canaries are waiting for promotion") + ".\n"
                         + ReleaseText.traffic(service).stream()
                                 .map(line -> line + "\n")
-                                .collect(Collectors.joining()) + ReleaseText.choices(name))));
+                                .collect(Collectors.joining()) + ReleaseText.choices(name, failing.isPresent()))));
     }
 
     /** A stable task that fails or has no node is not waited for: the canaries may be its fix. */

@@ -13,6 +13,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.task.TaskTable;
@@ -98,6 +99,9 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         if (status.getState() == UpdateStatus.State.UPDATING
                 && Canaries.isOpen(service)
                 && service.getCanary().hasRunningSince()) {
+            if (CanarySpec.failing(service).isPresent()) {
+                return " (canary fails)";
+            }
             return service.getCanary().getWaitsForPerson() ? " (canary waits for promotion)" : " (canary on trial)";
         }
         // While an update waits for another service, it creates no task.

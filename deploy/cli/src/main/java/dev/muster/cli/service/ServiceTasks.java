@@ -3,6 +3,7 @@ package dev.muster.cli.service;
 import dev.muster.api.Canaries;
 import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.node.NodeNames;
@@ -52,8 +53,9 @@ final class ServiceTasks {
         List<String> notes = new ArrayList<>();
         notes.add(name + ": " + service.getUpdateStatus().getMessage());
         notes.addAll(ReleaseText.traffic(service));
-        if (service.getCanary().getWaitsForPerson()) {
-            notes.add(ReleaseText.choices(name));
+        boolean failing = CanarySpec.failing(service).isPresent();
+        if (failing || service.getCanary().getWaitsForPerson()) {
+            notes.add(ReleaseText.choices(name, failing));
         }
         return notes;
     }

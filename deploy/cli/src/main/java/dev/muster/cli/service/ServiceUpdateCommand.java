@@ -5,10 +5,13 @@ import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.ReleaseCalls;
+import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
@@ -73,12 +76,21 @@ final class ServiceUpdateCommand {
                 "promote",
                 "[OPTIONS] SERVICE",
                 "Promote a service's canaries, and continue its update",
-                ServiceUpdateCommand::waitFlags,
+                () -> Consent.addTo(waitFlags()),
                 ServiceUpdateCommand::promote);
     }
 
     private static void promote(Invocation invocation) {
         Service service = ServiceCommands.named(invocation, invocation.first());
+        CanarySpec.failing(service).ifPresent(failing -> {
+            var warning = "WARNING: " + failing + ", and the promotion gives its version to all tasks.";
+            if (Consent.isNeeded(invocation)) {
+                Consent.require(
+                        invocation, List.of(warning, ReleaseText.choices(invocation.first(), true)), "Promote anyway?");
+            } else {
+                invocation.warn(warning);
+            }
+        });
         var request = PromoteServiceRequest.newBuilder()
                 .setId(service.getId())
                 .setRun(service.getCanary().getRun());

@@ -121,9 +121,9 @@ class CanaryScenarioTest {
     }
 
     @Test
-    void errorsCountFromTheHundredthRequestAndOnlyBeyondThoseOfTheOldTasks() {
+    void errorsCountOnlyBeyondThoseOfTheOldTasks() {
         trial("traffic=5%", true);
-        count(99, 99, 0);
+        count(7, 7, 50);
         count(100, 7, 50);
         assertThat(cluster.service("web").getCanary().getCounts().getErrors()).isEqualTo(7);
 
@@ -132,6 +132,27 @@ class CanaryScenarioTest {
         assertThat(acts())
                 .containsExactly(
                         "RollbackService: errors: the canaries failed 8 of 100 requests, the old tasks 50 of 1000");
+    }
+
+    @Test
+    void aCanaryIsRolledBackAsSoonAsItCannotMeetItsLimit() {
+        trial("traffic=50%", true);
+        count(2, 2, 0);
+        assertThat(cluster.service("web").getUpdateStatus().getMessage()).isEqualTo("the canary fails 2 of 2 requests");
+
+        count(3, 3, 0);
+        assertThat(web.images()).containsExactly("v1", "v1", "v1");
+        assertThat(acts())
+                .containsExactly(
+                        "RollbackService: errors: the canaries failed 3 of 3 requests, the old tasks 0 of 1000");
+    }
+
+    @Test
+    void aCanaryWhoseRateFallsBelowTheLimitWaitsForPromotionAgain() {
+        trial("traffic=50%", true);
+        count(2, 1, 0);
+        count(50, 1, 0);
+        assertThat(cluster.service("web").getUpdateStatus().getMessage()).isEqualTo("canaries wait for promotion");
     }
 
     @Test

@@ -71,7 +71,7 @@ public final class Simulation {
     private Instant now = START;
 
     /** What the proxies have reported to the leader. */
-    CanaryCounts canaryCounts = CanaryCounts.getDefaultInstance();
+    public CanaryCounts canaryCounts = CanaryCounts.getDefaultInstance();
 
     public Simulation(long seed) {
         this(seed, UnaryOperator.identity());

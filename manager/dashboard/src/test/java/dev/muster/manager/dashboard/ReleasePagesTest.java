@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.TextFormat;
+import dev.muster.api.CanaryCounts;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.GitSource;
 import dev.muster.api.Ids;
@@ -139,6 +140,21 @@ class ReleasePagesTest {
         assertThat(web()).contains("web is healthy.");
         assertThat(releases()).contains("Promoted, by ann");
         assertThat(tasks()).contains("(standby)", "kept for a rollback");
+    }
+
+    @Test
+    void aFailingCanaryIsAProblemAndItsMainButtonRollsBack() throws IOException {
+        create(Specs.replicated("web", 2), Map.of("muster.canary", "errors=10%", "muster.route", "a.test,tls=off"));
+        update("v2");
+        cluster.canaryCounts =
+                CanaryCounts.newBuilder().setRequests(4).setErrors(4).build();
+        cluster.run(Duration.ofSeconds(10));
+
+        assertThat(web())
+                .contains("The canary fails 4 of 4 requests. A promotion gives", "Promote anyway")
+                .containsPattern("primary[^>]*>\\s*Roll back to")
+                .doesNotContainIgnoringCase("waiting for promotion");
+        assertThat(page("")).contains("web has a failing canary", "In web, the canary fails 4 of 4 requests.");
     }
 
     @Test

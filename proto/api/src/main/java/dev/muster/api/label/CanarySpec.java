@@ -2,11 +2,14 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
+import dev.muster.api.Canaries;
+import dev.muster.api.CanaryCounts;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Replicas;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.api.SyntaxFailure;
@@ -89,6 +92,29 @@ public record CanarySpec(
     /** The settings of an open trial. They were checked when it began. */
     public static CanarySpec ofTrial(ServiceSpec service) {
         return LABEL.of(service.getAnnotations().getLabelsMap()).orElseThrow();
+    }
+
+    /** Whether the canaries pass their limit of errors even if the rest of their first 100 requests succeed. */
+    public boolean isHopeless(CanaryCounts counts) {
+        return exceedsLimit(counts, Math.max(counts.getRequests(), Canaries.MIN_REQUESTS));
+    }
+
+    /** Such as {@code the canary fails 2 of 2 requests}, while the errors so far are above the limit of an open trial. */
+    public static Optional<String> failing(Service service) {
+        var counts = service.getCanary().getCounts();
+        return LABEL.of(service.getSpec().getAnnotations().getLabelsMap())
+                .filter(settings -> Canaries.isOpen(service)
+                        && !service.hasStopped()
+                        && settings.exceedsLimit(counts, counts.getRequests()))
+                .map(_ -> (service.getCanary().getTasks() > 1 ? "the canaries fail " : "the canary fails ")
+                        + counts.getErrors() + " of " + counts.getRequests()
+                        + (counts.getRequests() == 1 ? " request" : " requests"));
+    }
+
+    private boolean exceedsLimit(CanaryCounts counts, long requests) {
+        return 100.0 * counts.getErrors() / Math.max(requests, 1)
+                        - 100.0 * counts.getStableErrors() / Math.max(counts.getStableRequests(), 1)
+                > errorsPercent;
     }
 
     private static CanarySpec read(Options options) {

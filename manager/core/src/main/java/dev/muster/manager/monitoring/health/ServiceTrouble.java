@@ -12,6 +12,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateMessages;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -61,6 +62,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
                 .or(() -> release(state, service))
                 .or(() -> waiting(SlotHealth.of(slots, Kind.WAITING).toList()))
+                .or(() -> failingCanary(service))
                 .or(() -> paused(state, service))
                 .or(() -> blocked(service))
                 .or(() -> stalled(state, service, slots).filter(_ -> !Hooks.isUnfinished(service)))
@@ -101,6 +103,11 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         NO_NEW_TASKS,
                         Words.count(slots.size(), "task waits", "tasks wait"),
                         Cause.of(slot.task())));
+    }
+
+    private static Optional<ServiceTrouble> failingCanary(Service service) {
+        var since = Timestamps.instant(service.getUpdateStatus().getStartedAt());
+        return CanarySpec.failing(service).map(text -> new ServiceTrouble(since, "has a failing canary", text));
     }
 
     private static Optional<ServiceTrouble> paused(ClusterState state, Service service) {

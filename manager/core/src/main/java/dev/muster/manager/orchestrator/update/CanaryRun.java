@@ -144,15 +144,9 @@ final class CanaryRun {
     }
 
     private Optional<Explained> tooManyErrors() {
-        double excess = percent(counts.getErrors(), counts.getRequests())
-                - percent(counts.getStableErrors(), counts.getStableRequests());
-        return counts.getRequests() >= Canaries.MIN_REQUESTS && excess > settings.errorsPercent()
+        return settings.isHopeless(counts)
                 ? Optional.of(Explained.of(Code.CANARY_ERRORS, "errors: " + comparison()))
                 : Optional.empty();
-    }
-
-    private static double percent(long errors, long requests) {
-        return 100.0 * errors / Math.max(requests, 1);
     }
 
     private String comparison() {
@@ -217,7 +211,11 @@ final class CanaryRun {
         }
         var next = service.toBuilder().setCanary(status);
         if (!paused) {
-            next.setUpdateStatus(message.into(CanaryTrial.updating(service, now)));
+            var shown = CanarySpec.failing(next.build())
+                    .filter(_ -> status.hasRunningSince())
+                    .map(message::withText)
+                    .orElse(message);
+            next.setUpdateStatus(shown.into(CanaryTrial.updating(service, now)));
         }
         if (!next.build().equals(service)) {
             changes.update(next.build());

@@ -3,8 +3,10 @@ package dev.muster.manager.dashboard.view.cluster;
 import dev.muster.api.Explained;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.ProblemGroup;
 import dev.muster.manager.dashboard.view.Summary;
@@ -108,7 +110,12 @@ record Headline(PageModel model) {
                 .mapToLong(one -> Math.min(one.running(), one.desired()))
                 .sum();
         long desired = lasting.stream().mapToLong(ServiceHealth::desired).sum();
-        return (count(working, routes.size(), "route works", "routes work")
+        // A route to a failing canary answers, but it does not work.
+        var failing = model.state().services().values().stream()
+                .flatMap(service -> CanarySpec.failing(service).stream()
+                        .map(text -> "In " + Names.of(service) + ", " + text + ". "))
+                .findFirst();
+        return (failing.orElse(count(working, routes.size(), "route works", "routes work"))
                         + count(running, desired, "task is running", "tasks are running")
                         + count(
                                 NodeHealth.answeringManagers(model.state()),

@@ -61,11 +61,10 @@ public record CanaryComparison(
                 routed
                         ? List.of(traffic, errors(service), latency(trial, usage, 50), latency(trial, usage, 95))
                         : List.of(traffic),
-                trial.hasPromotesAt()
-                        ? "Automatic promotion in "
-                                + model.age(trial.getPromotesAt()).ahead()
-                        : trial.hasRunningSince() ? "Waiting for promotion" : "The canaries are not ready",
-                trial.hasPromotesAt() ? Optional.of(progress(model, trial)) : Optional.empty(),
+                heading(model, service),
+                trial.hasPromotesAt() && CanarySpec.failing(service).isEmpty()
+                        ? Optional.of(progress(model, trial))
+                        : Optional.empty(),
                 state(model, service)
                         + (routed ? rule(service) : "Requests are not counted: the service has no route."),
                 model.routes().stream()
@@ -152,9 +151,20 @@ public record CanaryComparison(
                 Math.clamp(100 * Duration.between(start.at(), model.now()).toSeconds() / whole, 0, 100));
     }
 
+    private static String heading(PageModel model, Service service) {
+        var trial = service.getCanary();
+        if (CanarySpec.failing(service).isPresent()) {
+            return "Too many errors so far";
+        }
+        return trial.hasPromotesAt()
+                ? "Automatic promotion in " + model.age(trial.getPromotesAt()).ahead()
+                : trial.hasRunningSince() ? "Waiting for promotion" : "The canaries are not ready";
+    }
+
     /** What the heading does not say. */
     private static String state(PageModel model, Service service) {
         return service.getCanary().hasPromotesAt()
+                        && CanarySpec.failing(service).isEmpty()
                 ? ""
                 : Words.sentence(UpdateTexts.message(model.state(), Explained.of(service.getUpdateStatus()))) + " ";
     }
@@ -166,7 +176,7 @@ public record CanaryComparison(
                 + ": the stable rate plus "
                 + Unit.PERCENT.text(points).replace("%", points == 1 ? " point." : " points.")
                 + (service.getCanary().getCounts().getRequests() < Canaries.MIN_REQUESTS
-                        ? " This applies once they have had " + Canaries.MIN_REQUESTS + " requests."
+                        ? " Errors count as a share of at least " + Canaries.MIN_REQUESTS + " requests."
                         : "");
     }
 }

@@ -16,9 +16,10 @@ import java.util.Optional;
  * What the promotion of the canaries of a service needs. Pure.
  *
  * @param effect what a promotion does
+ * @param warning empty unless the canaries fail
  * @param fields of the form that promotes: they name the trial that was shown
  */
-public record CanaryView(String effect, Map<String, String> fields) {
+public record CanaryView(String effect, String warning, Map<String, String> fields) {
 
     /** Empty if no trial is open. */
     static Optional<CanaryView> of(Service service) {
@@ -28,6 +29,9 @@ public record CanaryView(String effect, Map<String, String> fields) {
         CanarySpec settings = CanarySpec.ofTrial(service.getSpec());
         return Optional.of(new CanaryView(
                 effect(service, settings),
+                CanarySpec.failing(service)
+                        .map(text -> Words.sentence(text) + " A promotion gives this version to all tasks.")
+                        .orElse(""),
                 Map.of(
                         "id",
                         service.getId(),
