@@ -71,7 +71,16 @@ class FlagEffectsTest {
             "container attach --sig-proxy",
             "container run --sig-proxy",
             "container start --sig-proxy",
-            "container exec --detach-keys");
+            "container exec --detach-keys",
+            "node rm --yes",
+            "swarm init --yes",
+            "swarm leave --yes",
+            "swarm restore --yes",
+            "volume adopt --yes",
+            "volume forget --yes",
+            "volume promote --yes",
+            "volume restore --yes",
+            "volume rm --yes");
 
     /** What can be seen of a run from outside. */
     private record Seen(Run run, List<Request> requests) {

@@ -78,6 +78,11 @@ public final class StorageCalls {
         return call("ForgetVolume", OPERATOR, VOLUME, ForgetVolumeRequest.parser(), StorageResponse.parser());
     }
 
+    /** What a restore, a promotion, an adoption or forgetting a volume would do. */
+    public static Call<PreviewStorageRequest, StorageResponse> previewStorage() {
+        return call("PreviewStorage", OPERATOR, VOLUME, PreviewStorageRequest.parser(), StorageResponse.parser());
+    }
+
     public static Call<CancelStorageOperationRequest, StorageResponse> cancelStorageOperation() {
         return call(
                 "CancelStorageOperation",

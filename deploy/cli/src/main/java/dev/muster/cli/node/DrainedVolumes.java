@@ -7,6 +7,7 @@ import dev.muster.api.Node;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.StorageProgress;
 import dev.muster.cli.transport.DaemonFailure;
@@ -60,20 +61,28 @@ final class DrainedVolumes {
                 .getDrainList();
     }
 
+    /** Says what becomes of the node's data, if it has any. A person is asked. */
     static void warnOfRemoval(Invocation invocation, String name) {
-        var warnings = warnings(invocation, name);
-        if (warnings.isPresent()) {
-            warnings.get().getRemovalList().forEach(text -> invocation.warn(ShownText.line(text)));
-            return;
+        var lines = warnings(invocation, name)
+                .<List<String>>map(LeavingWarnings::getRemovalList)
+                .orElseGet(() -> reportedVolumes(invocation, name));
+        if (!lines.isEmpty() && Consent.isNeeded(invocation)) {
+            Consent.require(invocation, lines, "Remove " + name + "?");
+        } else {
+            lines.forEach(text -> invocation.warn(ShownText.line(text)));
         }
+    }
+
+    private static List<String> reportedVolumes(Invocation invocation, String name) {
         try {
             var volumes = NodeNames.get(invocation, name).getDescription().getVolumesList();
-            if (!volumes.isEmpty()) {
-                invocation.warn(ShownText.line(name + " has data in the volumes " + String.join(", ", volumes)
-                        + ". Tasks that still use it will wait, or start with empty volumes"));
-            }
+            return volumes.isEmpty()
+                    ? List.of()
+                    : List.of(name + " has data in the volumes " + String.join(", ", volumes)
+                            + ". Tasks that still use it will wait, or start with empty volumes");
         } catch (DaemonFailure _) {
             // The removal fails in the same way, and says so.
+            return List.of();
         }
     }
 

@@ -20,6 +20,7 @@ import dev.muster.api.container.DeviceUse;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
@@ -240,7 +241,7 @@ public final class NodeCommands {
     }
 
     private static Flags removeFlags() {
-        return new Flags().bool("force", 'f', "Remove a node that is not down");
+        return Consent.addTo(new Flags()).bool("force", 'f', "Remove a node that is not down");
     }
 
     private static void remove(Invocation invocation) {

@@ -11,6 +11,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
@@ -89,10 +90,12 @@ public final class SwarmCommands {
     }
 
     private static Flags leaveFlags() {
-        return new Flags().bool("force", 'f', "Leave even if the cluster may lose its majority or its state");
+        return Consent.addTo(new Flags())
+                .bool("force", 'f', "Leave even if the cluster may lose its majority or its state");
     }
 
     private static void leave(Invocation invocation) {
+        StateQuestions.askToLeave(invocation);
         var request = LeaveRequest.newBuilder().setForce(invocation.is("force")).build();
         invocation.call(NodeCalls.leave(), request);
         invocation.print("Node left the swarm.");

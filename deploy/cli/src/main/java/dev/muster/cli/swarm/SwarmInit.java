@@ -7,6 +7,7 @@ import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Arguments;
@@ -28,7 +29,7 @@ final class SwarmInit {
     private SwarmInit() {}
 
     static Flags flags() {
-        return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
+        return ClusterFlags.addTo(ExternalCaFlag.addTo(Consent.addTo(new Flags())
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
                 .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
                 .text("availability", "string", "active", "active, pause or drain")
@@ -97,6 +98,9 @@ final class SwarmInit {
                 .addAllDefaultAddressPools(flags.list("default-addr-pool"))
                 .setSubnetSize((int) flags.number("default-addr-pool-mask-length"))
                 .build();
+        if (force) {
+            StateQuestions.askToForceNewCluster(invocation);
+        }
         InitResponse response;
         try {
             response = invocation.call(NodeCalls.init(), request);

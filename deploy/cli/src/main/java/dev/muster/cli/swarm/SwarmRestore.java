@@ -2,14 +2,17 @@ package dev.muster.cli.swarm;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.BackupHeader;
+import dev.muster.api.LetterCase;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.rpc.Requests;
 import java.io.ByteArrayInputStream;
@@ -41,7 +44,7 @@ final class SwarmRestore {
     private SwarmRestore() {}
 
     static Flags flags() {
-        return new Flags()
+        return Consent.addTo(new Flags())
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
                 .text("at", "time", "", "With --from: the newest state up to this time")
                 .text("credentials", "file", "", "With --from: file with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
@@ -79,12 +82,20 @@ final class SwarmRestore {
             throw new CommandFailure("specify either a file, - for standard input, or --from TARGET");
         }
         if (invocation.operands().isEmpty()) {
+            if (Consent.isNeeded(invocation)) {
+                var at = invocation.text("at");
+                StateQuestions.askToRestore(
+                        invocation, "the newest state at the backup target" + (at.isEmpty() ? "" : " up to " + at));
+            }
             return TargetRestore.run(invocation, request, () -> key(invocation));
         }
         if (!invocation.text("at").isEmpty() || !invocation.text("credentials").isEmpty()) {
             throw new CommandFailure("--at and --credentials need --from TARGET");
         }
         String name = invocation.first();
+        if (!name.equals(STDIN) && Consent.isNeeded(invocation)) {
+            StateQuestions.askToRestore(invocation, "the state in " + name + age(invocation, Path.of(name)));
+        }
         return name.equals(STDIN)
                 ? upload(invocation, request, invocation.console().in(), () -> keyOnTerminal(invocation))
                 : restore(invocation, request, Path.of(name).toAbsolutePath().normalize());
@@ -175,13 +186,33 @@ final class SwarmRestore {
     }
 
     private static boolean sealed(byte[] head) {
+        return header(head).filter(BackupHeader::hasSealedKey).isPresent();
+    }
+
+    /** Empty if the file cannot be read here: it may be on the daemon's host. */
+    private static String age(Invocation invocation, Path file) {
+        // Reading from a pipe would use up the start of the backup.
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return header(head(in))
+                    .map(header ->
+                            ", from " + LetterCase.lower(RelativeTime.ago(header.getCreatedAt(), invocation.now())))
+                    .orElse("");
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    private static Optional<BackupHeader> header(byte[] head) {
         try {
             int before = LINE.length + Integer.BYTES;
             return head.length > before
-                    && BackupHeader.parseFrom(ByteString.copyFrom(head, before, head.length - before))
-                            .hasSealedKey();
+                    ? Optional.of(BackupHeader.parseFrom(ByteString.copyFrom(head, before, head.length - before)))
+                    : Optional.empty();
         } catch (IOException _) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -5,18 +5,21 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.PreviewStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.TimeFlag;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.StorageProgress;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The commands of {@code muster volume} that managers carry out, for volumes on any node. */
 final class DataCommands {
@@ -29,7 +32,8 @@ final class DataCommands {
                         "adopt",
                         "[OPTIONS] VOLUME NODE",
                         "Make what a node has the data of a volume",
-                        () -> waiting().bool("force", 'f', "Use it even if another node has the newest data"),
+                        () -> Consent.addTo(waiting())
+                                .bool("force", 'f', "Use it even if another node has the newest data"),
                         DataCommands::adopt),
                 Command.of(
                         "backup",
@@ -45,9 +49,9 @@ final class DataCommands {
                         DataCommands::cancel),
                 Command.of(
                         "forget",
-                        "VOLUME [VOLUME...]",
+                        "[OPTIONS] VOLUME [VOLUME...]",
                         "Forget volumes' locations, but keep their data",
-                        Flags::none,
+                        () -> Consent.addTo(new Flags()),
                         DataCommands::forget),
                 Command.of(
                         "move",
@@ -59,7 +63,7 @@ final class DataCommands {
                         "promote",
                         "[OPTIONS] VOLUME",
                         "Use the standby copy of a volume whose node or data is lost",
-                        () -> waiting()
+                        () -> Consent.addTo(waiting())
                                 .text("at", "The old copy of this time, as `muster backup status` shows it")
                                 .bool(
                                         "force",
@@ -108,7 +112,13 @@ final class DataCommands {
                 PromoteVolumeRequest.newBuilder().setName(invocation.first()).setForce(invocation.is("force"));
         TimeFlag.instant(invocation, "at")
                 .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
-        await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
+        await(
+                invocation,
+                DataQuestions.askAndCall(
+                        invocation,
+                        PreviewStorageRequest.newBuilder().setPromote(request),
+                        "Replace the data of " + invocation.first() + "?",
+                        () -> invocation.call(StorageCalls.promoteVolume(), request.build())));
     }
 
     private static void adopt(Invocation invocation) {
@@ -116,11 +126,17 @@ final class DataCommands {
                 .setName(invocation.first())
                 .setNode(invocation.operands().getLast())
                 .setForce(invocation.is("force"));
-        await(invocation, invocation.call(StorageCalls.adoptVolume(), request.build()));
+        await(
+                invocation,
+                DataQuestions.askAndCall(
+                        invocation,
+                        PreviewStorageRequest.newBuilder().setAdopt(request),
+                        "Adopt the data on " + request.getNode() + "?",
+                        () -> invocation.call(StorageCalls.adoptVolume(), request.build())));
     }
 
     private static Flags restoreFlags() {
-        return waiting()
+        return Consent.addTo(waiting())
                 .text("as", "Restore into a new volume with this name")
                 .text("at", "The newest backup up to this time: 2026-01-02T03:00:00Z, or 2h for two hours ago")
                 .bool("force", 'f', "Restore even if the old task cannot be stopped")
@@ -150,7 +166,14 @@ final class DataCommands {
         // A time in whole seconds, as lists show it, includes that second.
         TimeFlag.instant(invocation, "at")
                 .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
-        var begun = invocation.call(StorageCalls.restoreVolume(), request.build());
+        Supplier<StorageResponse> call = () -> invocation.call(StorageCalls.restoreVolume(), request.build());
+        var begun = request.getNewName().isEmpty()
+                ? DataQuestions.askAndCall(
+                        invocation,
+                        PreviewStorageRequest.newBuilder().setRestore(request),
+                        "Replace the data of " + (missing ? "these volumes" : request.getName()) + "?",
+                        call)
+                : call.get();
         if (begun.getOperationsCount() + begun.getRefusalsCount() == 0) {
             invocation.warn("No recorded volume is on a node that is down or removed.");
         }
@@ -166,13 +189,15 @@ final class DataCommands {
     }
 
     private static void forget(Invocation invocation) {
-        EachOf.echo(
-                invocation,
-                name -> invocation
-                        .call(
-                                StorageCalls.forgetVolume(),
-                                ForgetVolumeRequest.newBuilder().setName(name).build())
-                        .getWarningsList()
-                        .forEach(invocation::warn));
+        EachOf.echo(invocation, name -> {
+            var request = ForgetVolumeRequest.newBuilder().setName(name).build();
+            DataQuestions.askAndCall(
+                            invocation,
+                            PreviewStorageRequest.newBuilder().setForget(request),
+                            "Forget " + name + "?",
+                            () -> invocation.call(StorageCalls.forgetVolume(), request))
+                    .getWarningsList()
+                    .forEach(invocation::warn);
+        });
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.cli.volume;
 import dev.muster.api.JsonValue;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
@@ -73,7 +74,8 @@ public final class VolumeCommands {
                                 "rm",
                                 "[OPTIONS] VOLUME [VOLUME...]",
                                 "Remove volumes and their data",
-                                () -> new Flags().bool("force", 'f', "No error if a volume does not exist"),
+                                () -> Consent.addTo(new Flags())
+                                        .bool("force", 'f', "No error if a volume does not exist"),
                                 VolumeCommands::remove)
                         .alias("remove"));
     }
@@ -167,10 +169,9 @@ public final class VolumeCommands {
     }
 
     private static void remove(Invocation invocation) {
-        EachOf.echo(
-                invocation,
-                name -> invocation
-                        .daemon()
-                        .json("DELETE", VOLUMES.name(name).with("force", invocation.is("force")), ""));
+        EachOf.echo(invocation, name -> {
+            DataQuestions.askToRemove(invocation, name, VOLUMES.name(name));
+            invocation.daemon().json("DELETE", VOLUMES.name(name).with("force", invocation.is("force")), "");
+        });
     }
 }

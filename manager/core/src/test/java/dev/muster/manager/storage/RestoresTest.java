@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Availability;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.PreviewStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
@@ -58,6 +59,25 @@ class RestoresTest extends DiskScenario {
         assertThat(advice().ways())
                 .map(VolumeAdvice.Way::action)
                 .containsExactly(VolumeAdvice.Action.REPAIR, VolumeAdvice.Action.RESTORE);
+    }
+
+    @Test
+    void aPreviewSaysWhatIsLostAndChangesNothing() {
+        deploy(backedUp());
+        backUp();
+        long version = cluster.state().version();
+
+        var restore = cluster.calls.preview(
+                PreviewStorageRequest.newBuilder().setRestore(byName()).build());
+        var forget = cluster.calls.preview(PreviewStorageRequest.newBuilder()
+                .setForget(ForgetVolumeRequest.newBuilder().setName(VOLUME))
+                .build());
+
+        assertThat(cluster.state().version()).isEqualTo(version);
+        assertThat(forget.getWarningsList().getLast())
+                .startsWith("tasks no longer wait for the data of volume " + VOLUME);
+        assertThat(restore.getWarningsList().getFirst()).contains("loses what was written after that");
+        assertThat(restore.getWarningsList()).isEqualTo(restore(byName()));
     }
 
     @Test

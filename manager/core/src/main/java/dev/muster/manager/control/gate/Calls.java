@@ -135,6 +135,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(StorageCalls.restoreVolume(), (control, q) -> control.storage().restore(q));
         on(StorageCalls.promoteVolume(), (control, q) -> control.storage().promote(q));
         on(StorageCalls.adoptVolume(), (control, q) -> control.storage().adopt(q));
+        on(StorageCalls.previewStorage(), (control, q) -> control.storage().preview(q));
         on(StorageCalls.forgetVolume(), (control, q) -> control.storage().forget(q));
         on(
                 StorageCalls.cancelStorageOperation(),

@@ -202,6 +202,15 @@ record HomeRequests(NewOperations begun) {
         }
     }
 
+    /** For a user who has yet to decide. */
+    void explainForget(ForgetVolumeRequest request) {
+        var volume = begun.finder.toForget(request.getName());
+        if (VolumeRecords.hasHome(volume)) {
+            begun.response.addWarnings("tasks no longer wait for the data of volume " + volume.getName() + " on "
+                    + volume.getHomeName() + ". It is not deleted, but they may start with other data, or with none");
+        }
+    }
+
     private void drop(Volume volume) {
         var state = begun.state;
         boolean lost = begun.isLost(volume);

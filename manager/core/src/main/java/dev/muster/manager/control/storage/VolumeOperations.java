@@ -11,12 +11,14 @@ import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.PreviewStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.service.placement.HostAnswers;
@@ -165,27 +167,57 @@ public final class VolumeOperations {
     }
 
     public StorageResponse restore(RestoreVolumeRequest request) {
+        return commit("RestoreVolume", decision(request));
+    }
+
+    public StorageResponse promote(PromoteVolumeRequest request) {
+        return commit("PromoteVolume", decision(request));
+    }
+
+    public StorageResponse adopt(AdoptVolumeRequest request) {
+        return commit("AdoptVolume", decision(request));
+    }
+
+    public StorageResponse forget(ForgetVolumeRequest request) {
+        return commit("ForgetVolume", decision(request));
+    }
+
+    public StorageResponse preview(PreviewStorageRequest request) {
+        Consumer<NewOperations> decision = switch (request.getRequestCase()) {
+            case RESTORE -> decision(request.getRestore());
+            case PROMOTE -> decision(request.getPromote());
+            case ADOPT -> decision(request.getAdopt());
+            case FORGET ->
+                decision(request.getForget())
+                        .andThen(begun -> new HomeRequests(begun).explainForget(request.getForget()));
+            case REQUEST_NOT_SET -> throw ControlFailure.invalid("the preview has no request");
+        };
+        return decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "PreviewStorage"), decision);
+    }
+
+    /** Like the others of this name, it first waits until enough is known of the nodes. */
+    private Consumer<NewOperations> decision(RestoreVolumeRequest request) {
         if (request.getMissing()) {
             awaitNodes(state -> state.volumeIndex().explicit().values().stream(), request.getForce());
         } else if (request.getNewName().isEmpty()) {
             awaitNodes(request.getName(), request.getForce());
         }
-        return commit("RestoreVolume", begun -> new RecoveryRequests(begun).restore(request));
+        return begun -> new RecoveryRequests(begun).restore(request);
     }
 
-    public StorageResponse promote(PromoteVolumeRequest request) {
+    private Consumer<NewOperations> decision(PromoteVolumeRequest request) {
         awaitNodes(request.getName(), request.getForce());
-        return commit("PromoteVolume", begun -> new Promotions(begun).promote(request));
+        return begun -> new Promotions(begun).promote(request);
     }
 
-    public StorageResponse adopt(AdoptVolumeRequest request) {
+    private Consumer<NewOperations> decision(AdoptVolumeRequest request) {
         awaitNodes(request.getName(), request.getForce());
-        return commit("AdoptVolume", begun -> new HomeRequests(begun).adopt(request));
+        return begun -> new HomeRequests(begun).adopt(request);
     }
 
-    public StorageResponse forget(ForgetVolumeRequest request) {
+    private Consumer<NewOperations> decision(ForgetVolumeRequest request) {
         awaitNodes(request.getName(), false);
-        return commit("ForgetVolume", begun -> new HomeRequests(begun).forget(request));
+        return begun -> new HomeRequests(begun).forget(request);
     }
 
     public StorageResponse cancel(CancelStorageOperationRequest request) {
