@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.FollowedStack;
@@ -14,30 +13,16 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
-import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.http.HttpCaller;
-import dev.muster.http.Router;
-import dev.muster.manager.control.Control;
-import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
 import dev.muster.manager.dashboard.view.logs.LogsView;
 import dev.muster.manager.dashboard.view.service.ServiceHead;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.node.usage.UsageView;
-import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,72 +33,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Pages and their forms, on states that the real loops produce. */
-class ReleasePagesTest {
-    private final Simulation cluster = new Simulation(1);
-    private final Control control = cluster.control();
-    private UserRole role = UserRole.ADMIN;
-
-    ReleasePagesTest() {
-        cluster.nodes(1);
-        cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("brief", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(2), TaskState.TASK_COMPLETE));
-    }
-
-    private String ask(String method, String path, String body) throws IOException {
-        var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
-        var context = new DashboardContext(
-                new Views(cluster::state, usage),
-                Map::of,
-                () -> control,
-                "node1",
-                () -> Contacts.withLeader("node1"),
-                cluster::now);
-        var router = Actions.addTo(
-                new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))), () -> control, () -> {});
-        var exchange = new AskedExchange(method, path, Map.of(), body);
-        new Pages(new PageCache(context), context).addTo(router).handle(exchange);
-        return exchange.answer();
-    }
-
-    private String page(String path) throws IOException {
-        return ask("GET", "/view/" + path, "");
-    }
-
-    private String web() throws IOException {
-        return page("services/web");
-    }
-
-    private String tasks() throws IOException {
-        return page("services/web/tasks");
-    }
-
-    private String releases() throws IOException {
-        return page("services/web/releases");
-    }
-
-    private void press(String page, String action) throws IOException {
-        var fields = RenderedForm.fields(RenderedForm.form(page, "/do/" + action + "\""));
-        ask("POST", "/do/" + action, new JsonMapper().writeValueAsString(fields));
-        cluster.run(Duration.ofSeconds(30));
-    }
-
-    private String plan(String page, String form, String action) throws IOException {
-        var fields = RenderedForm.fields(RenderedForm.form(page, "id=\"" + form + "\""));
-        return ask("POST", "/do/plan-" + action, new JsonMapper().writeValueAsString(fields));
-    }
-
-    private void create(ServiceSpec.Builder spec, Map<String, String> labels) {
-        spec.getAnnotationsBuilder().putAllLabels(labels);
-        cluster.create(spec);
-        cluster.run(Duration.ofSeconds(30));
-    }
-
-    private void update(String image) {
-        cluster.update("web", spec -> Specs.image(spec, image));
-        cluster.run(Duration.ofSeconds(30));
-    }
-
+class ReleasePagesTest extends PagesScenario {
     @Test
     void canariesAreComparedAndOnlyThoseThatWereShownArePromoted() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=all,traffic=5%,keep=15m"));
