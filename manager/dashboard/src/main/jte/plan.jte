@@ -1,5 +1,6 @@
 @import dev.muster.manager.dashboard.view.deploy.PlanView
 @param PlanView plan
+@param String keeping = ""
 !{var empty = plan.previewed().isEmpty() && plan.changes().isEmpty() && plan.notes().isEmpty()
   && plan.lost().isEmpty();}
 <section class="section" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}" hidden="${empty}">
@@ -27,6 +28,12 @@
       </div>
     @endfor
     @template.consequences(effects = plan.effects())
+    @if(!keeping.isEmpty())
+      <details data-part="lines">
+        <summary>To keep the routes and copies, add these lines to the file</summary>
+        @template.command(text = keeping)
+      </details>
+    @endif
     @template.planNotes(plan = plan)
     @template.planChanges(plan = plan)
   </div>

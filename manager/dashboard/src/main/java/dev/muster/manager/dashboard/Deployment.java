@@ -3,10 +3,13 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListSecretsRequest;
+import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
@@ -16,6 +19,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.dashboard.form.KeptLabels;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
 import dev.muster.manager.text.Words;
@@ -26,15 +30,19 @@ import dev.muster.stack.document.Problem;
 import dev.muster.stack.load.StackLoader;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Deploys the editor's stack, after a preview of its changes. Any thread. */
 record Deployment(Calls calls) {
     private static final int MAX_SECRETS = 100;
 
-    /** @param secrets the external secrets that the user has yet to create */
-    record Preview(PlanView plan, StackInputsView inputs, List<String> secrets) {
+    /**
+     * @param secrets the external secrets that the user has yet to create
+     * @param keeping lines for the file that would keep the routes and the copies that the plan ends
+     */
+    record Preview(PlanView plan, StackInputsView inputs, List<String> secrets, String keeping) {
         Preview(PlanView plan, StackInputsView inputs) {
-            this(plan, inputs, List.of());
+            this(plan, inputs, List.of(), "");
         }
     }
 
@@ -58,13 +66,14 @@ record Deployment(Calls calls) {
                     inputs,
                     secrets.stream()
                             .filter(name -> hidden.apply(name).equals(name))
-                            .toList());
+                            .toList(),
+                    "");
         }
         if (form.text("stack").isBlank()) {
             return new Preview(PlanView.waiting("The stack needs a name."), inputs);
         }
         try {
-            return new Preview(plan(form, kept, edited, parsed), inputs);
+            return plan(form, kept, edited, parsed, inputs);
         } catch (ControlFailure refusal) {
             return new Preview(PlanView.refused(List.of(hidden.apply(refusal.text()))), inputs);
         }
@@ -89,25 +98,51 @@ record Deployment(Calls calls) {
                 .toList();
     }
 
-    private PlanView plan(Form form, KeptStack kept, EditedStack edited, StackResult.Parsed parsed) {
+    private Preview plan(
+            Form form, KeptStack kept, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
         if (kept.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
-            return PlanView.refused(List.of("Its variables, env files and included files have more than "
-                    + SizeText.of(StackTexts.MAX_BYTES) + " together. Move large values into secrets or configs."));
+            return new Preview(
+                    PlanView.refused(List.of("Its variables, env files and included files have more than "
+                            + SizeText.of(StackTexts.MAX_BYTES)
+                            + " together. Move large values into secrets or configs.")),
+                    inputs);
         }
         var plan = apply(request(form, edited, parsed).setDryRun(true));
         if (!kept(form).version().equals(kept.version())) {
-            return PlanView.waiting("The stack was changed just now. Show the changes again.");
+            return new Preview(PlanView.waiting("The stack was changed just now. Show the changes again."), inputs);
         }
         var lost = lost(form, kept.lastDeploy(), parsed, plan);
         boolean ready = lost.stream().allMatch(PlanView.Lost::accepted);
         HiddenValues hidden = edited.hiddenInMessages();
-        return PlanView.of(
+        var view = PlanView.of(
                 ConsequenceLists.hiding(hidden, plan),
                 parsed.warnings().stream().map(hidden).toList(),
                 lost,
                 ready ? fingerprint(form) + plan.getPlanId() : "",
                 parsed.specs(),
                 edited.hidden());
+        return new Preview(view, inputs, List.of(), edited.hidden().apply(keeping(plan, parsed.specs())));
+    }
+
+    private String keeping(ApplyStackResponse plan, StackSpec file) {
+        var losing = plan.getConsequencesList().stream()
+                .filter(Consequence::getLoss)
+                .map(Consequence::getService)
+                .collect(Collectors.toSet());
+        var running = plan.getActionsList().stream()
+                .filter(action -> action.getKind() == Kind.KIND_SERVICE
+                        && action.getAction() == StackAction.Action.UPDATE
+                        && losing.contains(action.getName()))
+                .collect(Collectors.toMap(
+                        StackAction::getName,
+                        action -> new ServiceActions(calls)
+                                .service(action.getId())
+                                .getSpec()));
+        return file.getServicesList().stream()
+                .flatMap(spec -> Stream.ofNullable(running.get(Names.of(spec))).map(now -> KeptLabels.lines(now, spec)))
+                .filter(lines -> !lines.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("# And:\n"));
     }
 
     /**

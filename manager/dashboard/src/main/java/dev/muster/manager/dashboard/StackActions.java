@@ -39,7 +39,7 @@ record StackActions(Calls calls) {
     private Html preview(Form form) {
         Deployment.Preview preview = new Deployment(calls).preview(form);
         return new Html(Pages.write(out -> {
-            JteplanGenerated.render(out, null, preview.plan());
+            JteplanGenerated.render(out, null, preview.plan(), preview.keeping());
             JtestackInputsGenerated.render(out, null, preview.inputs(), preview.secrets());
         }));
     }

@@ -257,7 +257,15 @@ class LabelFormsTest {
         String[] losses = {"shop_data is no longer backed up.", "app.example.com is no longer served."};
 
         assertThat(post("preview", file))
-                .containsSubsequence("It takes 2 things away.", losses[0], losses[1], "<table");
+                .containsSubsequence(
+                        "It takes 2 things away.",
+                        losses[0],
+                        losses[1],
+                        "add these lines",
+                        "muster.route: app.example.com",
+                        "muster.backup: ",
+                        "@daily",
+                        "<table");
         assertThat(get("/view/stacks/shop")).containsSubsequence(losses);
         assertThat(get("/view/services/shop_app")).containsSubsequence(losses);
         var service = cluster.state().serviceNamed("shop_app").orElseThrow();
