@@ -151,7 +151,7 @@
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
-        <p>Their volumes stay.</p>
+        <p>Their routes, published ports, backups and standby copies end. Their volumes stay.</p>
         <label>Type <b data-text="count"></b> <input name="name" autocomplete="off" required></label>
       `)
   @endif

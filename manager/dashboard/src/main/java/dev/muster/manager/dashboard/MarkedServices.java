@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.Consequence;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
@@ -84,10 +86,13 @@ record MarkedServices(Calls calls) {
     private Done remove(Form form) {
         int marked = Marked.of(form).size();
         form.requireConfirmation(marked + (marked == 1 ? " service" : " services"));
-        return each(form, " removed.", (one, _) -> {
+        var losses = new ArrayList<String>();
+        var done = each(form, " removed.", (one, _) -> {
             var request = RemoveServiceRequest.newBuilder().setId(one.id());
-            calls.call(ControlCalls.removeService(), request.build());
+            var all = calls.call(ControlCalls.removeService(), request.build()).getConsequencesList();
+            losses.addAll(ConsequenceLists.lossTexts(ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, all)));
         });
+        return done.withWarnings(losses);
     }
 
     private Done each(Form form, String done, BiConsumer<Marked, Service> action) {
