@@ -62,6 +62,20 @@ class RestoresTest extends DiskScenario {
     }
 
     @Test
+    void aPromotionSaysBeforeItBeginsThatACompanionStartsEmpty() {
+        var first = deploy(mounting(database("10s"), LOGS, Map.of()));
+        pass(30);
+        first.disconnect();
+
+        var preview = cluster.calls.preview(PreviewStorageRequest.newBuilder()
+                .setPromote(PromoteVolumeRequest.newBuilder().setName(VOLUME))
+                .build());
+
+        assertThat(preview.getWarningsList())
+                .contains("volume " + LOGS + " is used by the same tasks and has no copy: it starts empty");
+    }
+
+    @Test
     void aPreviewSaysWhatIsLostAndChangesNothing() {
         deploy(backedUp());
         backUp();
