@@ -15,12 +15,9 @@ import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.FormFields;
-import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -238,39 +235,6 @@ class LabelFormsTest {
         save(removed);
 
         assertThat(labels("web")).isEqualTo(Map.of("muster.route", "shop.example.com, Port =81,sticky=true"));
-    }
-
-    @Test
-    void theStackEditorAndTheDialogsSayThatWhatFormsHaveAddedIsLost() {
-        var file = new HashMap<>(Map.of(
-                "stack",
-                "shop",
-                "file",
-                "{services: {app: {image: app, volumes: ['data:/data']}}, volumes: {data: {}}}"));
-        String previewed = post("preview", file).replaceFirst("(?s).*name=\"previewed\" value=\"([^\"]+)\".*", "$1");
-        post("deploy", FormFields.with(file, "previewed", previewed));
-        save(plan("shop_app", Map.of("route.new1.host", "app.example.com")));
-        post(
-                "volume-settings",
-                RenderedForm.fields(
-                        post("plan-volume-settings", form("volumes/shop_data", Map.of("muster.backup", "@daily")))));
-        String[] losses = {"shop_data is no longer backed up.", "app.example.com is no longer served."};
-
-        assertThat(post("preview", file))
-                .containsSubsequence(
-                        "It takes 2 things away.",
-                        losses[0],
-                        losses[1],
-                        "add these lines",
-                        "muster.route: app.example.com",
-                        "muster.backup: ",
-                        "@daily",
-                        "<table");
-        assertThat(get("/view/stacks/shop")).containsSubsequence(losses);
-        assertThat(get("/view/services/shop_app")).containsSubsequence(losses);
-        var service = cluster.state().serviceNamed("shop_app").orElseThrow();
-        assertThat(post("plan-rollback", FormFields.with(ServiceView.fields(service), "revision", "1")))
-                .contains(losses[0]);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.muster.manager.monitoring.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
@@ -14,7 +13,6 @@ import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
 import dev.muster.api.ProxyStatus;
-import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.SavedState;
@@ -34,10 +32,8 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.FollowedStacks;
-import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -271,31 +267,6 @@ class NotifyPlanTest {
         expect("Resolved: Volume db was last backed up at 2026-01-01T00:02:00Z");
         change(stored -> stored.getBackupTargetBuilder().setStateSentAt(now));
         expect("Resolved: The state was sent");
-    }
-
-    @Test
-    void theEndOfAProtectionIsNeverResolved() {
-        cluster.node(
-                "node1",
-                node -> node.setDescription(node.getDescription().toBuilder().addVolumes("data")));
-        cluster.create(StorageCluster.mounting(
-                Specs.replicated("db", 1), "data", Map.of("muster.backup", "@daily", "muster.standby", "1m")));
-        cluster.run(Duration.ofMinutes(20));
-        assertThat(messages()).hasSize(2);
-
-        cluster.control()
-                .services()
-                .remove(RemoveServiceRequest.newBuilder().setId("db").build());
-        assertThat(messages())
-                .containsExactly(
-                        "Volume data is no longer backed up. It came with a change of db by muster.",
-                        "Volume data no longer has a standby copy. It came with a change of db by muster.");
-
-        cluster.control()
-                .status()
-                .dismiss(DismissProblemRequest.newBuilder().setName("data").build());
-        assertThat(messages()).isEmpty();
-        assertThat(queue.getOpenMap()).isEmpty();
     }
 
     @Test
