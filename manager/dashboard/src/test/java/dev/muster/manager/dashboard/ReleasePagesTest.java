@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.GetHealthRequest;
 import dev.muster.api.GitSource;
 import dev.muster.api.Ids;
 import dev.muster.api.ImageBuilds;
@@ -75,6 +76,8 @@ class ReleasePagesTest extends PagesScenario {
                 .containsPattern("primary[^>]*>\\s*Roll back to")
                 .doesNotContainIgnoringCase("waiting for promotion");
         assertThat(page("")).contains("web has a failing canary", "In web, the canary fails 4 of 4 requests.");
+        assertThat(control.status().get(GetHealthRequest.getDefaultInstance()).toString())
+                .contains("muster service rollback web");
     }
 
     @Test

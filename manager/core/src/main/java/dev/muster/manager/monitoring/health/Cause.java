@@ -122,6 +122,7 @@ public record Cause(Explained stored, String text, String brief) {
     String fix(String service) {
         return switch (stored.code()) {
             case EXITED, UNHEALTHY, PRE_START_FAILED -> "Read its log: muster service logs " + service;
+            case CANARY_ERRORS -> "Remove the canaries: muster service rollback " + service;
             case OUT_OF_MEMORY -> "Raise its limit: muster service update --limit-memory SIZE " + service;
             case IMAGE_NOT_FOUND, WRONG_PLATFORM -> "Check the name, the tag and the platform of its image.";
             case IMAGE_REFUSED, PULL_LIMIT ->

@@ -107,7 +107,9 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
 
     private static Optional<ServiceTrouble> failingCanary(Service service) {
         var since = Timestamps.instant(service.getUpdateStatus().getStartedAt());
-        return CanarySpec.failing(service).map(text -> new ServiceTrouble(since, "has a failing canary", text));
+        return CanarySpec.failing(service)
+                .map(text -> new ServiceTrouble(
+                        since, "has a failing canary", text, Cause.of(Explained.of(Code.CANARY_ERRORS, text))));
     }
 
     private static Optional<ServiceTrouble> paused(ClusterState state, Service service) {
