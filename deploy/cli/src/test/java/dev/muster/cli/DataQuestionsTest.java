@@ -109,6 +109,17 @@ class DataQuestionsTest {
     }
 
     @Test
+    void onlyNewWarningsFollowTheAnswer() {
+        var answer = "operations { type: RESTORE } warnings: 'db loses writes (%d seconds)' ";
+        daemon.on(StorageCalls.previewStorage(), message(answer.formatted(3), StorageResponse.class))
+                .on(
+                        StorageCalls.restoreVolume(),
+                        message(answer.formatted(9) + "warnings: 'news'", StorageResponse.class));
+
+        assertThat(daemon.onTerminal("volume restore -d db", "y").err()).isEqualTo("news\n");
+    }
+
+    @Test
     void anOlderDaemonWithoutAPreviewIsNoReasonNotToAsk() {
         daemon.refuse(StorageCalls.previewStorage(), 404, "not_found", "page not found");
 

@@ -49,8 +49,15 @@ final class DataQuestions {
             Consent.require(invocation, shown, question);
         }
         var answer = call.get();
-        var news = answer.getWarningsList().stream().filter(warning -> !shown.contains(warning));
+        var news = answer.getWarningsList().stream()
+                .filter(warning ->
+                        shown.stream().noneMatch(line -> withoutAge(line).equals(withoutAge(warning))));
         return answer.toBuilder().clearWarnings().addAllWarnings(news.toList()).build();
+    }
+
+    /** An age in parentheses has grown while the person was reading. */
+    private static String withoutAge(String warning) {
+        return warning.replaceAll("\\(.*?\\)", "");
     }
 
     /** Empty if the daemon is of an earlier version. */

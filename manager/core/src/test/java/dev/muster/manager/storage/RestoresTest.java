@@ -86,8 +86,12 @@ class RestoresTest extends DiskScenario {
         var forget = cluster.calls.preview(PreviewStorageRequest.newBuilder()
                 .setForget(ForgetVolumeRequest.newBuilder().setName(VOLUME))
                 .build());
+        var mistyped = cluster.calls.preview(PreviewStorageRequest.newBuilder()
+                .setRestore(byName().setName("typo"))
+                .build());
 
         assertThat(cluster.state().version()).isEqualTo(version);
+        assertThat(mistyped.getWarningsList()).singleElement().asString().contains("no record of volume typo");
         assertThat(forget.getWarningsList().getLast())
                 .startsWith("tasks no longer wait for the data of volume " + VOLUME);
         assertThat(restore.getWarningsList().getFirst()).contains("loses what was written after that");

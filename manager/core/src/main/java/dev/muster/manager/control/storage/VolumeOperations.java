@@ -184,7 +184,7 @@ public final class VolumeOperations {
 
     public StorageResponse preview(PreviewStorageRequest request) {
         Consumer<NewOperations> decision = switch (request.getRequestCase()) {
-            case RESTORE -> decision(request.getRestore());
+            case RESTORE -> decision(request.getRestore()).andThen(VolumeOperations::warnOfUnknown);
             case PROMOTE -> decision(request.getPromote());
             case ADOPT -> decision(request.getAdopt());
             case FORGET ->
@@ -193,6 +193,16 @@ public final class VolumeOperations {
             case REQUEST_NOT_SET -> throw ControlFailure.invalid("the preview has no request");
         };
         return decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "PreviewStorage"), decision);
+    }
+
+    /** The target may have backups of a volume that has no record, but a mistyped name is likelier. */
+    private static void warnOfUnknown(NewOperations begun) {
+        begun.response.getOperationsList().stream()
+                .flatMap(Operations::volumeIds)
+                .filter(id -> !begun.state.volumes().containsKey(id))
+                .toList()
+                .forEach(id -> begun.response.addWarnings("the cluster has no record of volume " + id
+                        + ", and knows no backup of it: check the name with `muster volume status`"));
     }
 
     /** Like the others of this name, it first waits until enough is known of the nodes. */
