@@ -163,6 +163,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
                         .build());
         agent.answerCancellable(NodeCall.INSPECT_DOCKER, docker::inspect);
         agent.answerCancellable(NodeCall.ORDER_SWARM, docker::order);
+        agent.answerCancellable(NodeCall.ORDER_CONTAINERS, docker::orderContainers);
         agent.answerCancellable(NodeCall.MOUNT_SWARM_SECRETS, docker::mountSecrets);
         agent.answerCancellable(NodeCall.READ_SWARM_SECRET, docker::readSecret);
         agent.answerCancellable(NodeCall.PULL, docker::pull);

@@ -1,9 +1,12 @@
 package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.Mount;
+import dev.muster.api.container.DockerDirectory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** A container in Docker's list. */
 record DockerContainer(JsonNode json) {
@@ -30,6 +33,26 @@ record DockerContainer(JsonNode json) {
         return label("com.docker.swarm.service.id");
     }
 
+    String serviceName() {
+        return label("com.docker.swarm.service.name");
+    }
+
+    String taskId() {
+        return label("com.docker.swarm.task.id");
+    }
+
+    List<String> networks() {
+        return json.at("/NetworkSettings/Networks")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** What only an inspection tells. Missing if the container is gone. */
+    JsonNode details(DockerEngine docker) {
+        return docker.find("/containers/" + id() + "/json").orElseGet(DockerEngine.JSON::missingNode);
+    }
+
     String label(String key) {
         return json.path("Labels").path(key).asText();
     }
@@ -52,7 +75,14 @@ record DockerContainer(JsonNode json) {
                 .toList();
     }
 
+    /** By its name, or by its path. */
     boolean uses(String volume) {
-        return volumes().stream().anyMatch(mount -> mount.path("Name").asText().equals(volume));
+        return json.path("Mounts")
+                .valueStream()
+                .anyMatch(mount -> mount.path("Name").asText().equals(volume)
+                        || DockerDirectory.volume(Mount.newBuilder()
+                                        .setSource(mount.path("Source").asText()))
+                                .filter(volume::equals)
+                                .isPresent());
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Describes the host's Docker, and changes nothing. Thread-safe. */
-record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource clock) {
+record DockerInspection(DockerEngine docker, LocalVolumes volumes, DaemonDefaults defaults, InstantSource clock) {
     private static final Duration MEASURE_WITHIN = Duration.ofSeconds(3);
     private static final int MEASURED_AT_ONCE = 4;
 
@@ -57,20 +57,42 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
             containers.stream()
                     .filter(one -> one.serviceId().isEmpty() && one.uses(name))
                     .forEach(one -> volume.addContainers(one.name()));
-            describe(volume).ifPresent(content -> contents.put(volume, content));
+            describe(volume, DockerVolumeEntry.find(docker, name)).ifPresent(content -> contents.put(volume, content));
         }
         if (request.getMeasure()) {
             int group = group(docker.socket());
             host.setSocketGroup(group == group(docker.ownSocket()) ? 0 : group);
             host.setFreeBytes(Files.getFileStore(volumes.root()).getUsableSpace());
-            measure(contents);
-            for (var container : active) {
+            host.setRootDirectory(info.path("DockerRootDir").asText());
+            defaults.describe(host);
+            for (var container : containers) {
                 if (request.getServicesList().contains(container.serviceId())) {
-                    addAnonymous(container, host);
+                    addTask(container, host, contents);
+                } else if (container.serviceId().isEmpty() && active.contains(container)) {
+                    host.addContainersBuilder().setName(container.name()).addAllNetworks(container.networks());
                 }
             }
+            measure(contents);
+        }
+        if (request.getContents()) {
+            host.setContents(new DockerInventory(docker).read(info, containers));
         }
         return host.build();
+    }
+
+    private void addTask(DockerContainer listed, DockerHost.Builder host, Map<DockerVolume.Builder, Path> contents)
+            throws IOException {
+        var container = host.addContainersBuilder().setName(listed.name()).setServiceId(listed.serviceId());
+        if (listed.active(clock.instant())) {
+            new ContainerInspection(docker).describe(listed, container);
+        }
+        for (var anonymous : AnonymousVolume.of(docker, listed)) {
+            if (!ContainerProcess.isTemporary(anonymous.target())) {
+                container.putAnonymousVolumes(anonymous.target(), anonymous.keptName());
+                var volume = host.addVolumesBuilder().setName(anonymous.keptName());
+                describe(volume, anonymous.holder()).ifPresent(content -> contents.put(volume, content));
+            }
+        }
     }
 
     /** The group that may use a socket; 0 if there is none. */
@@ -81,12 +103,11 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
     }
 
     /** Returns the directory of its content, if Docker has that on this disk. */
-    private Optional<Path> describe(DockerVolume.Builder volume) throws IOException {
+    private Optional<Path> describe(DockerVolume.Builder volume, Optional<DockerVolumeEntry> found) throws IOException {
         var name = volume.getName();
         volume.setMusterHasFiles(
                 volumes.inspect(name).filter(Volume::onThisDisk).isPresent()
                         && new VolumeDirectory(volumes.root().resolve(name)).hasFiles());
-        var found = DockerVolumeEntry.find(docker, name);
         found.ifPresent(one -> volume.setExists(true)
                 .setDriver(one.driver())
                 .setMounted(MountRules.isLocal(one.driver()) && !one.onThisDisk()));
@@ -113,18 +134,6 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, InstantSource
                 if (size.state() == Future.State.SUCCESS) {
                     volume.setBytes(size.resultNow());
                 }
-            }
-        }
-    }
-
-    private static void addAnonymous(DockerContainer container, DockerHost.Builder host) throws IOException {
-        for (var mount : container.volumes()) {
-            var directory = Path.of(mount.path("Source").asText()).getParent();
-            if (mount.path("Name").asText().matches("[0-9a-f]{64}")
-                    && directory != null
-                    && new VolumeDirectory(directory).hasFiles()) {
-                host.putAnonymousVolumes(
-                        container.serviceId(), mount.path("Destination").asText());
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Empty;
+import dev.muster.api.ContainerOrder;
 import dev.muster.api.DelayClientsRequest;
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerHostRequest;
@@ -33,6 +34,7 @@ import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostDocker {
     public static final Path SOCKET = Path.of("/var/run/docker.sock");
+
+    private static final Path SETTINGS = Path.of("/etc/docker/daemon.json");
 
     private final DockerEngine docker;
     private final NodeServices node;
@@ -77,12 +81,46 @@ public final class HostDocker {
     }
 
     public DockerHost inspect(DockerHostRequest request) {
-        return call(() -> new DockerInspection(docker, node.volumes(), node.clock()).read(request));
+        var defaults = new DaemonDefaults(node.defaults(), SETTINGS);
+        return call(() -> new DockerInspection(docker, node.volumes(), defaults, node.clock()).read(request));
     }
 
     public SwarmReport order(SwarmOrder order) {
         Work<SwarmReport> work = () -> new SwarmOrders(docker).order(order);
-        return order.getForm() == SwarmOrder.Form.ANY ? call(work) : inTurn(work);
+        // A second writer must not wait for the copy of a volume.
+        return order.getForm() == SwarmOrder.Form.ANY || order.getByName() ? call(work) : inTurn(work);
+    }
+
+    public Empty orderContainers(ContainerOrder order) {
+        Work<Empty> work = () -> {
+            var all = DockerContainer.all(docker);
+            for (var container : all) {
+                if (order.getServiceNamesList().contains(container.serviceName())
+                        || order.getTaskIdsList().contains(container.taskId())) {
+                    apply(order.getAction(), container, all);
+                }
+            }
+            return Empty.getDefaultInstance();
+        };
+        return order.getAction() == ContainerOrder.Action.KILL ? call(work) : inTurn(work);
+    }
+
+    private void apply(ContainerOrder.Action action, DockerContainer container, List<DockerContainer> all)
+            throws IOException {
+        boolean active = container.active(node.clock().instant());
+        if (action == ContainerOrder.Action.KILL) {
+            if (active) {
+                docker.delete("/containers/" + container.id() + "?force=1");
+            }
+            return;
+        }
+        for (var volume : AnonymousVolume.of(docker, container)) {
+            if (action == ContainerOrder.Action.KEEP_VOLUMES) {
+                volume.keep(active);
+            } else if (active && all.stream().noneMatch(other -> other.uses(volume.keptName()))) {
+                volume.putBack();
+            }
+        }
     }
 
     public Empty mountSecrets(MountSecretsRequest request) {
@@ -108,10 +146,19 @@ public final class HostDocker {
                         .isEmpty()) {
             throw failure(true, "the leader has not sent the shared image " + image + " yet");
         }
-        call(() -> ClusterLogins.ask(
+        var pulled = call(() -> ClusterLogins.ask(
                 Optional.of(request.getLogin()).filter(login -> !login.isEmpty()),
                 request.getContainer().getPull().getRegistryAuth(),
                 auth -> node.images().ensure(ImageService.reference(image), auth, PullProgress.ignored())));
+        request.getDockerImagesMap().forEach((service, id) -> {
+            if (!new ContainerInspection(docker).isSame(id, pulled)) {
+                var tag = image.replaceFirst("@.*", "");
+                throw docker.refusal("runs " + service + " from another image than the cluster's " + tag
+                        + ". To keep that program, run: ssh " + docker.hostname() + " docker save " + id
+                        + " | muster image share --input - " + tag + ". To replace it, add --accept " + service
+                        + ":image");
+            }
+        });
         return Empty.getDefaultInstance();
     }
 

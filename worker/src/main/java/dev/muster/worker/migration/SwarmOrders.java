@@ -2,38 +2,46 @@ package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.NestedMounts;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.SwarmReport;
 import dev.muster.api.Task;
+import dev.muster.api.container.SwarmMarks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Carries out a {@link SwarmOrder} on a manager of the swarm. An update fails if the service has changed meanwhile. */
 record SwarmOrders(DockerEngine docker) {
-    /** Stops a global service. No node has such an id. */
-    private static final String NOWHERE = "node.id==moved-to-muster";
+    private static final String STACK = "com.docker.stack.namespace";
+    private static final String CONSTRAINTS = "/TaskTemplate/Placement/Constraints";
 
     /** Docker looks up each service of a filter with a request to its leader. For more, all tasks are cheaper. */
     private static final int MAX_FILTERED = 20;
 
     SwarmReport order(SwarmOrder order) {
-        var ids = order.getServicesList().stream().map(SwarmOrder.Entry::getId).toList();
+        var keys = order.getServicesList().stream()
+                .map(entry -> order.getByName() ? stored(entry).path("Name").asText() : entry.getId())
+                .toList();
         var found = new HashMap<String, JsonNode>();
-        docker.get("/services?" + DockerEngine.filter("id", ids))
-                .forEach(service -> found.put(service.path("ID").asText(), service));
+        docker.get("/services?" + DockerEngine.filter(order.getByName() ? "name" : "id", keys))
+                .forEach(service -> found.put(
+                        service.at(order.getByName() ? "/Spec/Name" : "/ID").asText(), service));
         var report = SwarmReport.newBuilder();
         var present = new ArrayList<String>();
-        for (var entry : order.getServicesList()) {
-            var service = found.get(entry.getId());
+        for (int i = 0; i < keys.size(); i++) {
+            var entry = order.getServices(i);
+            var service = found.get(keys.get(i));
             var form = service == null ? Form.REMOVED : apply(order, entry, service);
-            report.addServicesBuilder().setId(entry.getId()).setForm(form);
+            var id = service == null ? entry.getId() : service.path("ID").asText();
+            report.addServicesBuilder().setId(id).setForm(form);
             if (form != Form.REMOVED) {
-                present.add(entry.getId());
+                present.add(id);
             }
         }
         var tasks = tasks(present);
@@ -60,19 +68,21 @@ record SwarmOrders(DockerEngine docker) {
     private Form apply(SwarmOrder order, SwarmOrder.Entry entry, JsonNode service) {
         var stored = stored(entry);
         var spec = service.path("Spec");
-        var form = form(stored, spec);
-        if (order.getForm() == Form.ANY || (form == Form.ANY && !order.getOverwrite())) {
+        var returned = returned(stored, entry);
+        var form = form(stored, returned, spec);
+        boolean keepsChanges = form == Form.ANY && order.getByName();
+        if (order.getForm() == Form.ANY || (form == Form.ANY && !order.getOverwrite() && !keepsChanges)) {
             return form;
         }
-        var path = "/services/" + entry.getId();
+        var path = "/services/" + service.path("ID").asText();
         if (order.getForm() == Form.REMOVED) {
             docker.delete(path);
             return Form.REMOVED;
         }
         var wanted = switch (order.getForm()) {
-            case STORED -> stored;
-            case STOPPED -> stopped(stored);
-            case PLACED -> constrained(stored, entry.getConstraintsList());
+            case STORED -> form == Form.STORED ? spec : returned;
+            case STOPPED -> stopped(keepsChanges ? spec.deepCopy() : stored);
+            case PLACED -> constrained(returned, entry.getConstraintsList());
             case ANY, REMOVED, UNRECOGNIZED ->
                 throw docker.refusal("cannot get an order of a later version: upgrade Muster there");
         };
@@ -82,7 +92,7 @@ record SwarmOrders(DockerEngine docker) {
                             + service.at("/Version/Index").asLong(),
                     wanted);
         }
-        return order.getForm();
+        return keepsChanges ? Form.ANY : order.getForm();
     }
 
     private ObjectNode stored(SwarmOrder.Entry entry) {
@@ -93,29 +103,57 @@ record SwarmOrders(DockerEngine docker) {
         }
     }
 
-    private static Form form(ObjectNode stored, JsonNode spec) {
-        if (same(stored, spec)) {
+    /** The spec with which the swarm runs the same program on the same data as before. */
+    private static ObjectNode returned(ObjectNode stored, SwarmOrder.Entry entry) {
+        var spec = stored.deepCopy();
+        if (!entry.getImage().isEmpty()) {
+            spec.withObject("/TaskTemplate/ContainerSpec").put("Image", entry.getImage());
+        }
+        new TreeMap<>(entry.getKeptVolumesMap()).forEach((target, name) -> {
+            var mounts = spec.withArray("/TaskTemplate/ContainerSpec/Mounts");
+            mounts.removeIf(mount -> NestedMounts.same(mount.path("Target").asText(), target));
+            mounts.addObject().put("Type", "volume").put("Source", name).put("Target", target);
+        });
+        return spec;
+    }
+
+    private static Form form(ObjectNode stored, ObjectNode returned, JsonNode spec) {
+        if (same(stored, spec) || same(returned, spec)) {
             return Form.STORED;
         }
-        if (same(stopped(stored), spec)) {
+        if (same(stopped(stored), spec) || same(withoutTasks(stored), spec)) {
             return Form.STOPPED;
         }
-        var added = spec.at("/TaskTemplate/Placement/Constraints")
+        var added = spec.at(CONSTRAINTS)
                 .valueStream()
-                .skip(stored.at("/TaskTemplate/Placement/Constraints").size())
+                .skip(stored.at(CONSTRAINTS).size())
                 .map(JsonNode::asText)
                 .filter(constraint -> constraint.matches("node[.]id *[=!]=.*"))
                 .toList();
-        return same(constrained(stored, added), spec) ? Form.PLACED : Form.ANY;
+        return same(constrained(returned, added), spec) ? Form.PLACED : Form.ANY;
     }
 
     private static boolean same(JsonNode one, JsonNode other) {
         return SwarmJson.withoutEmpty(one).equals(SwarmJson.withoutEmpty(other));
     }
 
+    /** Neither scaling nor a deploy of its stack starts it again. */
     private static ObjectNode stopped(ObjectNode stored) {
+        var spec = nowhere(withoutTasks(stored));
+        var labels = spec.withObjectProperty("Labels");
+        var stack = labels.remove(STACK);
+        labels.putIfAbsent(SwarmMarks.MOVED, stack == null ? spec.path("Name") : stack);
+        return spec;
+    }
+
+    private static ObjectNode nowhere(ObjectNode spec) {
+        boolean has = spec.at(CONSTRAINTS).valueStream().map(JsonNode::asText).anyMatch(SwarmMarks.NOWHERE::equals);
+        return constrained(spec, has ? List.of() : List.of(SwarmMarks.NOWHERE));
+    }
+
+    private static ObjectNode withoutTasks(ObjectNode stored) {
         if (!stored.path("Mode").hasNonNull("Replicated")) {
-            return constrained(stored, List.of(NOWHERE));
+            return nowhere(stored);
         }
         var spec = stored.deepCopy();
         spec.withObject("/Mode/Replicated").put("Replicas", 0);
@@ -124,8 +162,7 @@ record SwarmOrders(DockerEngine docker) {
 
     private static ObjectNode constrained(ObjectNode stored, List<String> constraints) {
         var spec = stored.deepCopy();
-        constraints.forEach(
-                one -> spec.withArray("/TaskTemplate/Placement/Constraints").add(one));
+        constraints.forEach(one -> spec.withArray(CONSTRAINTS).add(one));
         return spec;
     }
 }

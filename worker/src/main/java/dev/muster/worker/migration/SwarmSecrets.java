@@ -26,7 +26,7 @@ record SwarmSecrets(DockerEngine docker) {
     static final String LABEL = "dev.muster.migrate";
 
     /** A swarm tries to pull each image. No registry can listen on port 0, so that fails at once. */
-    private static final String IMAGE = "127.0.0.1:0/muster-migrate:empty";
+    static final String IMAGE = "127.0.0.1:0/muster-migrate:empty";
 
     /** The task is rejected until a read on its node has imported the image. Its orderly end is final. */
     private static final String SPEC = """

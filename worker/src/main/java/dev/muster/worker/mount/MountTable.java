@@ -58,6 +58,14 @@ public final class MountTable {
                 .findFirst();
     }
 
+    /** The directory that takes the writes to a process's root; empty unless that is an overlay. */
+    public static Optional<Path> upperDirectory(long pid) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + pid + "/mountinfo"), StandardCharsets.ISO_8859_1).stream()
+                .filter(line -> line.split(" ", -1)[MOUNT_POINT_FIELD].equals("/") && line.contains(",upperdir="))
+                .map(line -> FileNames.path(unescape(line.replaceFirst(".*,upperdir=([^,]*).*", "$1"))))
+                .findFirst();
+    }
+
     public static boolean isMountPoint(Path path) {
         return points().contains(path.toAbsolutePath().normalize());
     }

@@ -213,7 +213,8 @@ final class Preparation {
                         .filter(ServiceRevision::getImageVolumesInside)
                         .isPresent());
         if (assigned.revision().filter(ServiceRevision::getFromSwarm).isPresent()) {
-            effective = TaskMounts.withOwnSocket(effective, node.socket());
+            effective = TaskMounts.withOwnPaths(
+                    effective, node.socket(), node.volumes().root());
         }
         var all = new ArrayList<>(new TaskMounts(node).resolve(taskId, ClusterMounts.others(effective), handle));
         all.addAll(ClusterMounts.resolve(node.csi(), assigned, effective));

@@ -57,12 +57,18 @@ record TaskMounts(NodeServices node) {
         return all.build();
     }
 
-    /** Mounts the daemon's socket in the place of Docker's, which may still exist on the host. Pure. */
-    static ContainerSpec withOwnSocket(ContainerSpec spec, Path socket) {
+    /** Mounts the daemon's socket and volumes in the place of Docker's, which may still exist on the host. */
+    static ContainerSpec withOwnPaths(ContainerSpec spec, Path socket, Path volumes) {
         var changed = spec.toBuilder();
         for (var mount : changed.getMountsBuilderList()) {
             if (DockerDirectory.isSocket(mount)) {
                 mount.setSource(socket.toString());
+            } else if (DockerDirectory.isAllVolumes(mount)
+                    || DockerDirectory.volume(mount)
+                            .filter(name -> Files.isDirectory(volumes.resolve(name, "_data")))
+                            .isPresent()) {
+                mount.setSource(volumes.resolve(DockerDirectory.inVolumes(mount).orElseThrow())
+                        .toString());
             }
         }
         return changed.build();

@@ -9,6 +9,7 @@ import dev.muster.api.SwarmOrder;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.SwarmReport;
 import dev.muster.api.TaskState;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
@@ -89,6 +90,34 @@ class SwarmOrdersTest {
         assertThat(order(Form.REMOVED, false).getForm()).isEqualTo(Form.REMOVED);
         assertThat(order(Form.STORED, true).getForm()).isEqualTo(Form.REMOVED);
         assertThat(lab.specs).isEmpty();
+    }
+
+    @Test
+    void aStoppedServiceIsInNoStackAndThatOfAnEarlierVersionIsRecognized() throws IOException {
+        stored = spec().set("Labels", DockerEngine.JSON.readTree("{\"com.docker.stack.namespace\": \"shop\"}"))
+                .toString();
+        spec().withObject("/Mode/Replicated").put("Replicas", 0);
+        assertThat(order(Form.ANY, false).getForm()).isEqualTo(Form.STOPPED);
+
+        order(Form.STOPPED, false);
+
+        assertThat(spec().path("Labels")).hasToString("{\"dev.muster.moved\":\"shop\"}");
+        assertThat(spec().at("/TaskTemplate/Placement/Constraints/1").asText()).isEqualTo(SwarmMarks.NOWHERE);
+    }
+
+    @Test
+    void aServiceThatWasCreatedAnewIsStoppedWithItsOwnSettings() {
+        lab.specs.put("anew", ((ObjectNode) lab.specs.remove("web")).put("Changed", true));
+        var order = SwarmOrder.newBuilder().setForm(Form.STOPPED).setByName(true);
+        order.addServicesBuilder().setId("web").setStoredSpec(stored);
+
+        lab.docker.order(order.build());
+        lab.docker.order(order.build());
+
+        assertThat(updates()).isOne();
+        assertThat(lab.specs.get("anew").has("Changed")).isTrue();
+        assertThat(lab.specs.get("anew").at("/Mode/Replicated/Replicas").asInt(-1))
+                .isZero();
     }
 
     @Test

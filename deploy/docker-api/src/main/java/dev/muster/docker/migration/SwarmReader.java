@@ -16,6 +16,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Subnet;
 import dev.muster.api.SwarmSnapshot;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
 import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.form.Form;
 import dev.muster.docker.form.NetworkForms;
@@ -159,6 +160,9 @@ public final class SwarmReader {
             json.at("/Endpoint/Ports")
                     .forEach(port ->
                             service.getEndpointBuilder().addPorts(ServiceForms.PORT.read(port, "Endpoint.Ports")));
+        }
+        if (json.at("/UpdateStatus/State").asText().matches("updating|paused|rollback_started|rollback_paused")) {
+            service.getUpdateStatusBuilder().setState(UpdateStatus.State.UPDATING);
         }
         if (json.hasNonNull("JobStatus")) {
             service.getJobStatusBuilder()

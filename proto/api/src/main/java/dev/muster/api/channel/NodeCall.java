@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.muster.api.AddressCheck;
+import dev.muster.api.ContainerOrder;
 import dev.muster.api.ContainerRequest;
 import dev.muster.api.DelayClientsRequest;
 import dev.muster.api.DockerHost;
@@ -105,6 +106,9 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
 
     public static final NodeCall<HandOverRequest, Empty, Empty> HAND_OVER_VOLUMES =
             new NodeCall<>("HandOverVolumes", HandOverRequest.parser(), Empty.parser(), Empty.parser());
+
+    public static final NodeCall<ContainerOrder, Empty, Empty> ORDER_CONTAINERS =
+            new NodeCall<>("OrderContainers", ContainerOrder.parser(), Empty.parser(), Empty.parser());
 
     public static final NodeCall<DelayClientsRequest, Empty, Empty> DELAY_CLIENTS =
             new NodeCall<>("DelayClients", DelayClientsRequest.parser(), Empty.parser(), Empty.parser());

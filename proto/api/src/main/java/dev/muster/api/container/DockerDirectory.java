@@ -12,11 +12,32 @@ public final class DockerDirectory {
     /** The links that muster-docker provides there, and their targets in Muster's data directory. */
     public static final Map<String, String> LINKS = Map.of("volumes", "volumes", "containers", "logs");
 
+    private static final String VOLUMES = PATH + "/volumes";
+
     private DockerDirectory() {}
 
     /** Whether it mounts Docker's socket. */
     public static boolean isSocket(MountOrBuilder mount) {
         return mount.getType() == Mount.Type.BIND && mount.getSource().matches("(/+var)?/+run/+docker[.]sock");
+    }
+
+    /** Whether it mounts the directory with all of Docker's volumes. */
+    public static boolean isAllVolumes(MountOrBuilder mount) {
+        return inVolumes(mount).filter(String::isEmpty).isPresent();
+    }
+
+    /** The volume that it reaches by its path, and not by its name. */
+    public static Optional<String> volume(MountOrBuilder mount) {
+        return inVolumes(mount)
+                .filter(path -> path.matches("[^/]+/(_data/.*)?"))
+                .map(path -> path.split("/", 2)[0]);
+    }
+
+    /** A bind mount's source below the directory of volumes, with a slash after each part. */
+    public static Optional<String> inVolumes(MountOrBuilder mount) {
+        return Optional.of(mount.getSource())
+                .filter(source -> mount.getType() == Mount.Type.BIND && isIn(source, VOLUMES))
+                .map(source -> normal(source).substring(VOLUMES.length() + 1));
     }
 
     /** The path of the link that a bind mount's source needs; empty if it needs none. */
@@ -47,8 +68,13 @@ public final class DockerDirectory {
                 .findAny();
     }
 
+    /** Whether a bind mount's source is the directory, or lies in it. */
+    public static boolean isIn(String source, String directory) {
+        return normal(source).startsWith(normal(directory));
+    }
+
     /** Portainer's instructions begin the path with two slashes. */
-    private static boolean isIn(String source, String directory) {
-        return (source + "/").replaceAll("/+", "/").startsWith(directory + "/");
+    private static String normal(String path) {
+        return (path + "/").replaceAll("/+", "/");
     }
 }

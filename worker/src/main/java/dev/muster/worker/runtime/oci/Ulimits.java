@@ -14,14 +14,14 @@ import java.util.List;
  * container would otherwise inherit a high limit from the daemons, and some programs loop over all possible file
  * descriptors or cannot use those above 1024.
  */
-final class Ulimits {
+public final class Ulimits {
 
-    private static final String OPEN_FILES = "nofile";
+    public static final String OPEN_FILES = "nofile";
 
     /** Systemd's defaults for all services; programs that need more raise the soft one themselves. */
-    private static final long OPEN_FILES_SOFT = 1024;
+    public static final long OPEN_FILES_SOFT = 1024;
 
-    private static final long OPEN_FILES_HARD = 524_288;
+    public static final long OPEN_FILES_HARD = 524_288;
 
     private static final BigInteger UNLIMITED = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
 
