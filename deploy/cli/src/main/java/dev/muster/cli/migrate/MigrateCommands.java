@@ -37,7 +37,7 @@ public final class MigrateCommands {
                                 "plan",
                                 "[OPTIONS]",
                                 "Show how this host's Docker Swarm would move, and change nothing",
-                                () -> withSecret(
+                                () -> withPlan(
                                         new Flags().bool("routes", "Also suggest routes that could replace Traefik")),
                                 MigrateCommands::plan)
                         .exits(ExitCodes.of(1).with(1, "Something is blocked, or an error occurred")),
@@ -45,7 +45,7 @@ public final class MigrateCommands {
                                 "run",
                                 "[OPTIONS] [GROUP...]",
                                 "Move groups of services from Docker Swarm to this cluster",
-                                () -> withSecret(moveFlags()).sort(),
+                                () -> withPlan(moveFlags()).sort(),
                                 MigrateRun::run)
                         .exits(ExitCodes.of(1).with(1, "A group has not moved, or an error occurred")),
                 Command.of(
@@ -64,6 +64,7 @@ public final class MigrateCommands {
                         "Remove the moved services from Docker Swarm. This cannot be undone",
                         () -> withYes(
                                 new Flags()
+                                        .list("accept", "A moved service that need not work in Muster")
                                         .bool(
                                                 "force",
                                                 "Only forget the migration, even in the middle of a step, and leave Docker as it is")),
@@ -75,15 +76,16 @@ public final class MigrateCommands {
     private static Flags moveFlags() {
         return withYes(new Flags()
                 .bool("detach", 'd', "Do not wait for the move")
-                .duration("timeout", "5m", "How long each step may wait"));
+                .duration("timeout", "5m", "How long each step may wait; 0 for no limit"));
     }
 
     private static Flags withYes(Flags flags) {
         return flags.bool("yes", 'y', "Do not ask for confirmation");
     }
 
-    private static Flags withSecret(Flags flags) {
-        return flags.list("secret", "The value of a secret that cannot be read from the swarm: NAME=FILE");
+    private static Flags withPlan(Flags flags) {
+        return flags.list("accept", "The name of a difference that the plan shows, to move in spite of it")
+                .list("secret", "The value of a secret that cannot be read from the swarm: NAME=FILE");
     }
 
     /** The values of {@code --secret}, by name. */
@@ -103,7 +105,10 @@ public final class MigrateCommands {
         return call(
                 invocation,
                 NodeCalls.planMigration(),
-                PlanMigrationRequest.newBuilder().addAllGivenSecrets(secrets).build());
+                PlanMigrationRequest.newBuilder()
+                        .addAllGivenSecrets(secrets)
+                        .addAllAccepted(invocation.list("accept"))
+                        .build());
     }
 
     /** Here a {@code docker} command in backticks is meant for the real Docker, so it must not become one of muster. */
@@ -191,7 +196,7 @@ public final class MigrateCommands {
 
     private static void finish(Invocation invocation) {
         boolean force = invocation.is("force");
-        var request = FinishMigrationRequest.newBuilder().setForce(force);
+        var request = FinishMigrationRequest.newBuilder().setForce(force).addAllAccepted(invocation.list("accept"));
         var planned = call(
                 invocation, MigrationCalls.finish(), request.setDryRun(true).build());
         if (planned.getMigrationsCount() == 0) {
@@ -212,6 +217,14 @@ public final class MigrateCommands {
                                             + Steps.words(group.getStep()) + ")")));
         }
         print(invocation, planned.getNotesList());
+        if (planned.getLeftInDockerCount() > 0) {
+            invocation.print("These stay in Docker, and would be lost with it:");
+            print(
+                    invocation,
+                    planned.getLeftInDockerList().stream()
+                            .map(line -> "  " + line)
+                            .toList());
+        }
         invocation.print("This cannot be undone: `muster migrate back` will no longer work.");
         confirm(invocation, "Finish the migration?");
         var done = call(
@@ -226,7 +239,11 @@ public final class MigrateCommands {
                     "The migration is finished. Not all groups have moved, so keep Docker, and check that they run.");
             return;
         }
-        invocation.print("The migration is finished. When Docker runs nothing that you need, replace it on each host:\n"
+        invocation.print("The migration is finished. "
+                + (done.getLeftInDockerCount() > 0
+                        ? "Keep Docker until you have moved or given up what is listed above. Then"
+                        : "Docker has nothing else, so you can")
+                + " replace it on each host:\n"
                 + "  docker swarm leave --force\n  apt install ./muster-docker_*.deb");
     }
 

@@ -76,7 +76,7 @@ final class MigrateRun {
     }
 
     private static void start(Invocation invocation, List<GroupPlan> groups, Map<String, ByteString> secrets) {
-        var request = RunMigrationRequest.newBuilder().putAllSecrets(secrets);
+        var request = RunMigrationRequest.newBuilder().putAllSecrets(secrets).addAllAccepted(invocation.list("accept"));
         groups.forEach(group -> request.putPlanIds(group.getName(), group.getPlanId()));
         invocation.arguments().findDuration("timeout").ifPresent(request::setTimeout);
         var images = new SwarmImages(invocation);

@@ -95,7 +95,8 @@ final class PlanText {
                     + (volume.getHostsCount() == 0 ? "" : " on " + String.join(", ", volume.getHostsList()))
                     + (volume.getNeedsCopy()
                             ? " needs a copy, because Muster's volumes are on another file system"
-                            : ""));
+                            : "")
+                    + (volume.getReplaces().isEmpty() ? "" : ": " + volume.getReplaces()));
         }
         group.getImagesList().stream()
                 .filter(image -> !image.getPullable())
@@ -104,7 +105,12 @@ final class PlanText {
                                 "  Image: " + Words.image(image.getName()) + " cannot be pulled (" + image.getProblem()
                                         + "). `run` tries your `docker login`, and otherwise shares it, if this host's Docker has it"));
         group.getNotesList().forEach(note -> lines.add("  Note: " + note));
+        group.getAcceptedList().forEach(difference -> lines.add("  Accepted: " + difference));
         group.getBlockersList().forEach(blocker -> lines.add("  Blocked: " + blocker));
+        if (group.getToAcceptCount() > 1) {
+            lines.add("  To accept all these differences: --accept "
+                    + String.join(" --accept ", group.getToAcceptList()));
+        }
         return lines;
     }
 

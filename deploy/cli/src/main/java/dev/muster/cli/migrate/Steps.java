@@ -1,13 +1,17 @@
 package dev.muster.cli.migrate;
 
+import dev.muster.api.Durations;
 import dev.muster.api.ListMigrationsRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationCalls;
 import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.Watch;
+import dev.muster.host.DurationText;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +81,7 @@ final class Steps {
                         .orElseThrow(() -> new CommandFailure(ShownText.line(name)
                                 + ": somebody has ended the migration with `muster migrate finish`"));
                 groups.put(name, group);
+                requireProgress(group, invocation);
                 String step = name + ": " + words(group.getStep());
                 for (String line : List.of(
                         step, group.getWaiting().isEmpty() ? step : step + ", waiting: " + group.getWaiting())) {
@@ -92,6 +97,17 @@ final class Steps {
                 .map(Steps::failure)
                 .toList());
         return true;
+    }
+
+    /** The cluster never gives up on data that has to return, but the command does. */
+    private static void requireProgress(Migration group, Invocation invocation) {
+        var limit = Durations.positive(group.getTimeout(), Duration.ofMinutes(5));
+        if ((group.getStep() == Step.STOPPING || group.getStep() == Step.RETURNING_VOLUMES)
+                && !group.getWaiting().isEmpty()
+                && invocation.now().isAfter(Timestamps.instant(group.getSince()).plus(limit))) {
+            throw new CommandFailure(indented(group.getId() + " has waited for " + DurationText.exact(limit) + ": "
+                    + group.getWaiting() + ". The cluster keeps trying, and `muster status` says what you can do"));
+        }
     }
 
     private static boolean hasArrived(Migration group) {

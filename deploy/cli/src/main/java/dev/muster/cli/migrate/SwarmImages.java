@@ -62,23 +62,23 @@ final class SwarmImages {
 
     /** Shares the images that cannot be pulled. Fails before the first if Docker lacks one. */
     void share(List<GroupPlan> groups) {
-        List<String> names = images(groups)
-                .filter(image -> !image.getPullable())
-                .map(GroupPlan.Image::getName)
-                .distinct()
-                .toList();
-        if (names.isEmpty()) {
+        var unpullable =
+                images(groups).filter(image -> !image.getPullable()).distinct().toList();
+        if (unpullable.isEmpty()) {
             return;
         }
         Console console = withDocker(invocation.console());
         List<String> problems = new ArrayList<>();
         Optional<ImageTool> docker = ImageTool.find(console, "docker", problems::add);
-        for (String name : names) {
-            if (docker.filter(tool -> has(tool, name)).isEmpty()) {
-                problems.add(ShownText.line(
-                        name + " cannot be pulled, and this host's Docker does not have it under its tag."
-                                + " Find a host that runs it with `docker service ps`, and run here: ssh HOST docker save "
-                                + tag(name) + " | muster image share --input -"));
+        for (var image : unpullable) {
+            String name = image.getName();
+            if (docker.filter(tool -> has(tool, image)).isEmpty()) {
+                problems.add(ShownText.line(name
+                        + " cannot be pulled, and this host's Docker does not have the image that runs under its tag. "
+                        + (image.getHost().isEmpty()
+                                ? "Find a host that runs it with `docker service ps`, and run here: ssh HOST"
+                                : "Run here: ssh " + image.getHost())
+                        + " docker save " + tag(name) + " | muster image share --input -"));
             }
         }
         if (!problems.isEmpty()) {
@@ -86,7 +86,7 @@ final class SwarmImages {
         }
         List<String> words = Stream.concat(
                         Stream.of("--from", "docker", "--"),
-                        names.stream().map(SwarmImages::tag).distinct())
+                        unpullable.stream().map(image -> tag(image.getName())).distinct())
                 .toList();
         Command share = ShareCommands.share();
         share.action()
@@ -107,9 +107,10 @@ final class SwarmImages {
         return image.split("@", 2)[0];
     }
 
-    /** The tag may have moved on to another image than the one whose digest the swarm runs. */
-    private static boolean has(ImageTool docker, String image) {
-        var ids = docker.ask("inspect", "--type", "image", "--format", "{{.Id}}", "--", image, tag(image));
+    /** The tag may mean another image than the one that the swarm runs. */
+    private static boolean has(ImageTool docker, GroupPlan.Image image) {
+        String running = image.getId().isEmpty() ? image.getName() : image.getId();
+        var ids = docker.ask("inspect", "--type", "image", "--format", "{{.Id}}", "--", running, tag(image.getName()));
         return ids.status() == 0 && ids.out().lines().distinct().count() == 1;
     }
 

@@ -21,6 +21,7 @@ import dev.muster.manager.control.git.Git;
 import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.loop.Migrator;
 import dev.muster.manager.control.migration.MigrationSteps;
+import dev.muster.manager.control.migration.SwarmWatch;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.image.loop.ImageReconciler;
@@ -145,6 +146,7 @@ record LeaderWork(
                                 logs::read,
                                 clock,
                                 context.sources().secureRandom()),
+                        new SwarmWatch(transactions, nodes),
                         transactions),
                 new Notifier(term.states(), term.proposer(), health, webhook::post, clock),
                 new HeartbeatSender(term.proposer(), health, webhook::ping, handover::diskHangs, clock));

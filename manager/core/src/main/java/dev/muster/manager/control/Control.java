@@ -19,6 +19,7 @@ import dev.muster.manager.control.image.ImageCatalog;
 import dev.muster.manager.control.image.ImageShares;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
+import dev.muster.manager.control.migration.MigrationFinish;
 import dev.muster.manager.control.migration.MigrationPlans;
 import dev.muster.manager.control.migration.MigrationRequests;
 import dev.muster.manager.control.network.Networks;
@@ -102,6 +103,7 @@ public record Control(
         StackKeys stackKeys,
         MigrationPlans migrationPlans,
         MigrationRequests migrations,
+        MigrationFinish migrationFinish,
         Logs logs,
         Execs execs,
         ContainerCalls containers,
@@ -173,6 +175,7 @@ public record Control(
                 new StackKeys(transactions, sops, new SopsChecks(nodes), secureRandom),
                 new MigrationPlans(transactions, nodes, resolver, random),
                 new MigrationRequests(transactions, nodes, random),
+                new MigrationFinish(transactions, nodes, clock, random),
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),
                 new ContainerCalls(transactions, nodes),

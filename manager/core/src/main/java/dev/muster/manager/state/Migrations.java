@@ -1,5 +1,6 @@
 package dev.muster.manager.state;
 
+import dev.muster.api.Cluster;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Kind;
@@ -8,6 +9,7 @@ import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.Names;
+import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 /** Queries about migrations. Pure. */
 public final class Migrations {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
     private static final Set<Step> PAUSED = Set.of(
             Step.STOPPING_SWARM,
@@ -67,6 +70,26 @@ public final class Migrations {
 
     public static Duration timeout(Migration migration) {
         return Durations.positive(migration.getTimeout(), DEFAULT_TIMEOUT);
+    }
+
+    /** What is stored for a request's timeout, in which zero means no limit. */
+    public static com.google.protobuf.Duration timeout(boolean given, com.google.protobuf.Duration asked) {
+        return given && Durations.duration(asked).isZero() ? Durations.of(NO_LIMIT) : asked;
+    }
+
+    /** Whether a group waits for a node that is down, with data on it that has to return. */
+    public static boolean waitsForLostNode(ClusterState state, Migration migration) {
+        return (migration.getStep() == Step.STOPPING || migration.getStep() == Step.RETURNING_VOLUMES)
+                && migration.getVolumesList().stream()
+                        .flatMap(volume -> volume.getNodeIdsList().stream())
+                        .flatMap(id -> state.node(id).stream())
+                        .anyMatch(node -> node.getStatus().getState() == NodeState.NODE_DOWN);
+    }
+
+    /** Whether services have come from a Docker Swarm, so that stack files mean this cluster when they name Docker. */
+    public static boolean hasReplacedDocker(ClusterState state) {
+        return state.cluster().filter(Cluster::getFromSwarm).isPresent()
+                || all(state).stream().anyMatch(group -> group.getStep() == Step.MOVED);
     }
 
     /** This cluster's service, unless it is removed or not created yet. */

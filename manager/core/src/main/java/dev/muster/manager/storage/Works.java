@@ -150,13 +150,14 @@ public final class Works {
                 .build();
     }
 
-    /** A service from Docker Swarm gets the node's own socket, so Docker's need not exist. */
+    /** A service from Docker Swarm gets the node's own socket and volumes, so Docker's need not exist. */
     private static ContainerSpec toCheck(ServiceRevision revision) {
         var container = revision.getTask().getContainer();
         return container.toBuilder()
                 .clearMounts()
                 .addAllMounts(container.getMountsList().stream()
-                        .filter(mount -> !revision.getFromSwarm() || !DockerDirectory.isSocket(mount))
+                        .filter(mount -> !revision.getFromSwarm()
+                                || !(DockerDirectory.isSocket(mount) || DockerDirectory.isAllVolumes(mount)))
                         .toList())
                 .build();
     }

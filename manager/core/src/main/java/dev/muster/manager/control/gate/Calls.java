@@ -160,7 +160,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(StackKeyCalls.decrypt(), (control, q) -> control.stackKeys().decrypt(q));
         on(MigrationCalls.list(), (control, _) -> control.migrations().list());
         on(MigrationCalls.back(), (control, q) -> control.migrations().back(q));
-        on(MigrationCalls.finish(), (control, q) -> control.migrations().finish(q));
+        on(MigrationCalls.finish(), (control, q) -> control.migrationFinish().finish(q));
         on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));
         on(ControlCalls.listClients(), (control, q) -> control.clients().list(q));
         on(ControlCalls.removeClient(), (control, q) -> control.clients().remove(q));

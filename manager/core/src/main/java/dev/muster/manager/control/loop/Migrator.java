@@ -3,8 +3,11 @@ package dev.muster.manager.control.loop;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Migration;
 import dev.muster.manager.control.migration.MigrationSteps;
+import dev.muster.manager.control.migration.SwarmWatch;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.loop.LeaderJob;
+import dev.muster.manager.loop.LeaderJob.Lane;
+import dev.muster.manager.loop.LeaderJob.Work;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.rpc.RpcFailure;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Moves the groups of a migration, one at a time, on the leader. Also watches the swarm for those that have moved. */
-public record Migrator(MigrationSteps steps, Transactions transactions) implements LeaderJob {
+public record Migrator(MigrationSteps steps, SwarmWatch watch, Transactions transactions) implements LeaderJob {
     private static final System.Logger LOG = System.getLogger(Migrator.class.getName());
 
     /** Each wait of a step adds up to this much to a pause. */
@@ -23,10 +26,14 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
 
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(10);
 
+    /** About what a swarm needs to start a container. */
+    private static final Duration WRITERS_INTERVAL = Duration.ofSeconds(1);
+
     /** Also keeps a step from beginning before the last call of the previous one has ended. */
     private static final Lane STEPS = new Lane("steps", 1);
 
     private static final Lane WATCHES = new Lane("watches", 1);
+    private static final Lane WRITERS = new Lane("writers", 4);
 
     private record Key(String group, Migration.Step step) {}
 
@@ -55,8 +62,18 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
                 .filter(one -> one.getStep() == Migration.Step.MOVED)
                 .toList();
         var interval = WATCH_INTERVAL.plusSeconds(moved.size());
-        moved.forEach(migration ->
-                work.add(new Work(migration.getId(), WATCHES, Instant.EPOCH, interval, () -> watch(migration))));
+        for (var group : moved) {
+            work.add(new Work(
+                    group.getId(), WATCHES, Instant.EPOCH, interval, quietly(() -> watch.reportOthers(group))));
+            if (!SwarmWatch.writers(group).isEmpty()) {
+                work.add(new Work(
+                        new Key(group.getId(), group.getStep()),
+                        WRITERS,
+                        Instant.EPOCH,
+                        WRITERS_INTERVAL,
+                        quietly(() -> watch.stopWriters(group))));
+            }
+        }
         return work;
     }
 
@@ -95,11 +112,13 @@ public record Migrator(MigrationSteps steps, Transactions transactions) implemen
                 failed ? ", because " + now.getFailure().lines().findFirst().orElseThrow() : "");
     }
 
-    private void watch(Migration migration) {
-        try {
-            steps.watch(migration);
-        } catch (RpcFailure _) {
-            // The last warning stays until the swarm can be asked again.
-        }
+    private static Runnable quietly(Runnable watch) {
+        return () -> {
+            try {
+                watch.run();
+            } catch (RpcFailure _) {
+                // The last warning stays until the swarm can be asked again.
+            }
+        };
     }
 }

@@ -3,12 +3,14 @@ package dev.muster.manager.control.migration;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Digests;
 import dev.muster.api.DockerHost;
+import dev.muster.api.GenericResource;
 import dev.muster.api.GroupPlan;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
+import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Replicas;
@@ -19,7 +21,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateConfig;
-import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
@@ -27,6 +29,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.GenericPool;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -59,6 +63,8 @@ final class GroupPlanner {
     private final TwoClusters clusters;
     private final Map<MigrationHost, DockerHost> dockers;
     private final Set<String> givenSecrets;
+    private final Map<String, List<RunningContainer>> containers;
+    private final Differences differences;
     private final RandomGenerator random;
     private final GroupPlan.Builder plan = GroupPlan.newBuilder();
     private final Migration.Builder migration = Migration.newBuilder();
@@ -69,11 +75,13 @@ final class GroupPlanner {
     GroupPlanner(
             TwoClusters clusters,
             Map<MigrationHost, DockerHost> dockers,
-            Set<String> givenSecrets,
+            PlanMigrationRequest request,
             RandomGenerator random) {
         this.clusters = clusters;
         this.dockers = dockers;
-        this.givenSecrets = givenSecrets;
+        this.givenSecrets = Set.copyOf(request.getGivenSecretsList());
+        this.containers = RunningContainer.byService(dockers);
+        this.differences = new Differences(Set.copyOf(request.getAcceptedList()));
         this.random = random;
         this.draft = clusters.state();
     }
@@ -113,9 +121,17 @@ final class GroupPlanner {
                 .addAllHosts(clusters.hosts().values())
                 .addAllSecrets(objects.toRead(givenSecrets));
         services.forEach(service -> requireKnownTasks(service, tasks.getOrDefault(service.getId(), List.of())));
-        new VolumePlanner(dockers, plan, migration).addAll();
+        new VolumePlanner(dockers, plan, migration, differences).addAll();
+        new DockerPaths(clusters, dockers, plan, differences).check(migration.getServicesList());
+        compareSettings();
+        requireOnlyServices(objects);
+        differences.addTo(plan);
         var agreed = Migration.newBuilder().setPause(migration.getPause()).addAllVolumes(migration.getVolumesList());
-        migration.getServicesList().forEach(one -> agreed.addServicesBuilder().setStoredSpec(one.getStoredSpec()));
+        migration
+                .getServicesList()
+                .forEach(one -> agreed.addServicesBuilder()
+                        .setStoredSpec(one.getStoredSpec())
+                        .setReturnImage(one.getReturnImage()));
         return new Planned(
                 plan.setPlanId(Digests.of(agreed.build().toByteArray(), "sha256"))
                         .build(),
@@ -182,35 +198,47 @@ final class GroupPlanner {
             plan.addNotes("the node.id constraint of " + name
                     + " gets Muster's id. Change its stack file too, for example to node.hostname");
         }
-        if (spec.getTask().getContainer().getMountsList().stream().anyMatch(DockerDirectory::isSocket)) {
-            socket(migrated);
+        if (active && service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING) {
+            differences.add(
+                    name + ":update",
+                    name,
+                    "its last update has not ended, so tasks with earlier settings would get the new ones. Wait for it,"
+                            + " or run `docker service rollback " + name + "`");
         }
-        dockers.values().stream()
-                .flatMap(docker ->
-                        Stream.ofNullable(docker.getAnonymousVolumesMap().get(service.getId())))
-                .findFirst()
-                .ifPresent(path -> plan.addNotes(name + " loses its files in " + path
-                        + ", as at each restart in the swarm: that volume has no name"));
+        new ContainerPlanner(migrated, containers.getOrDefault(service.getId(), List.of()), plan, differences).apply();
         return migrated.build();
     }
 
-    /** A user other than root reaches a socket through its group. The image may name that user too. */
-    private void socket(MigratedService.Builder service) {
-        var container = service.getSpec().getTask().getContainer();
-        var text = Names.of(service.getSpec()) + " mounts Docker's socket, and gets Muster's instead";
-        var nodes = Migrations.nodeIds(service.getTasksList().stream());
-        var closed = dockers.entrySet().stream()
-                .filter(host -> nodes.contains(host.getKey().getNodeId())
-                        && host.getValue().getSocketGroup() != 0)
-                .map(host -> "--group " + host.getValue().getSocketGroup() + " on "
-                        + host.getKey().getHostname())
-                .toList();
-        if (closed.isEmpty()) {
-            plan.addNotes(text);
-        } else if (container.getGroupsCount() > 0 || !container.getUser().matches("((0|root)(:.*)?)?")) {
-            plan.addBlockers(text + ", which only root can use. Start musterd with " + Words.list(closed));
-        } else {
-            plan.addNotes(text + ". If its image does not run as root, start musterd with " + Words.list(closed));
+    private void compareSettings() {
+        var lowered = new TreeMap<Long, Set<String>>();
+        for (var service : migration.getServicesList()) {
+            for (var running : containers.getOrDefault(service.getSwarmId(), List.of())) {
+                var check = new SettingsCheck(draft, service.getSpec(), running, differences);
+                check.check();
+                check.lowerOpenFilesLimit()
+                        .ifPresent(limit -> lowered.computeIfAbsent(limit, _ -> new TreeSet<>())
+                                .add(Names.of(service.getSpec())));
+            }
+        }
+        lowered.forEach((limit, names) ->
+                plan.addNotes("the limit of open files starts at " + limit + " for " + Words.few(List.copyOf(names))
+                        + ", which is lower than in Docker. musterd's --default-ulimit changes that"));
+    }
+
+    private void requireOnlyServices(SwarmObjects objects) {
+        for (var network : objects.networks()) {
+            var name = Names.of(network);
+            var users = dockers.entrySet().stream()
+                    .flatMap(host -> host.getValue().getContainersList().stream()
+                            .filter(container -> container.getNetworksList().contains(name))
+                            .map(container ->
+                                    container.getName() + " on " + host.getKey().getHostname()))
+                    .toList();
+            if (clusters.swarm().getAttachedNetworksList().contains(network.getId())) {
+                plan.addBlockers("network " + name + ": stand-alone containers use it, and would lose its services"
+                        + (users.isEmpty() ? "" : ": " + String.join(", ", users))
+                        + ". Disconnect them, or make them services");
+            }
         }
     }
 
@@ -277,6 +305,15 @@ final class GroupPlanner {
             var where = name + " runs on " + node.getDescription().getHostname();
             if (!NodeEligibility.takesTasks(node)) {
                 plan.addBlockers(where + ", which is paused or drained. Make that node active in both clusters");
+            }
+            var generic =
+                    service.getSpec().getTask().getResources().getReservations().getGenericList();
+            if (node.getDescription().hasResources()
+                    && !new GenericPool(node.getDescription().getResources().getGenericList()).covers(generic)) {
+                plan.addBlockers(where + ", where Muster lacks the generic resource "
+                        + Words.join(generic, GenericResource::getKind)
+                        + ". Start musterd there with --generic-resource. For a GPU, remove the reservation in Docker,"
+                        + " and ask for it with --gpus after the move");
             }
             constraints.stream()
                     .filter(constraint -> !constraint.matches(node))

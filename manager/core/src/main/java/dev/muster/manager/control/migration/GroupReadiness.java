@@ -6,6 +6,8 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.Names;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
@@ -19,6 +21,7 @@ import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,6 +46,30 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
         }
     }
 
+    /** Why the service, as it is now, does not work as it did in the swarm. A task that keeps failing runs at times. */
+    Optional<String> trouble(MigratedService migrated, Service service) {
+        var tasks = state.tasksByService(service.getId());
+        var failure = problem(tasks);
+        long wanted = service.hasStopped() || Replicas.isJob(service.getSpec())
+                ? 0
+                : Math.min(
+                        Migrations.expected(migrated),
+                        Replicas.isGlobal(service.getSpec())
+                                ? Math.max(
+                                        1,
+                                        tasks.stream()
+                                                .filter(TaskStates::active)
+                                                .count())
+                                : Replicas.slots(service.getSpec()));
+        long ready = tasks.stream()
+                .filter(task -> failure.isPresent() ? isReady(task) : TaskStates.up(task) && TaskStates.active(task))
+                .count();
+        return Optional.of("service " + Names.of(service) + " has " + ready + " of " + wanted + " tasks ready in Muster"
+                        + failure.map(task -> " (" + task.getStatus().getErr() + ")")
+                                .orElse(""))
+                .filter(_ -> ready < wanted);
+    }
+
     private Stream<MigratedService> missing() {
         return migration.getServicesList().stream()
                 .filter(service -> Migrations.expected(service)
@@ -65,7 +92,11 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
     }
 
     private Optional<Task> problem(MigratedService service) {
-        return state.tasksByService(service.getServiceId()).stream()
+        return problem(state.tasksByService(service.getServiceId()));
+    }
+
+    private static Optional<Task> problem(Collection<Task> tasks) {
+        return tasks.stream()
                 .filter(task -> !task.getStatus().getErr().isEmpty())
                 .max(Comparator.comparing(TaskTimes::created));
     }

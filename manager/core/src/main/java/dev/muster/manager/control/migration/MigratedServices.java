@@ -83,12 +83,23 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
                 boolean placed = state.node(former.getNodeId()).isPresent();
                 if (migrated.getEnded() && (placed || !Replicas.isGlobal(service.getSpec()))) {
                     changes.create(ended(service.build(), former));
-                } else if (placed && Replicas.isReplicated(service.getSpec())) {
+                } else if (placed
+                        && Replicas.isReplicated(service.getSpec())
+                        && !leavesHost(migration, migrated, former)) {
                     changes.create(like(service.build(), former).build());
                 }
             }
         }
         migration.getVolumesList().forEach(volume -> record(migration, volume));
+    }
+
+    /** A single task that has run on an old copy of a volume goes to the newest data. */
+    private static boolean leavesHost(Migration migration, MigratedService service, Task former) {
+        return SwarmGroups.isSingle(service.getSpec())
+                && migration.getVolumesList().stream()
+                        .filter(volume -> volume.getSingle()
+                                && SwarmGroups.volumes(service.getSpec()).anyMatch(volume.getName()::equals))
+                        .anyMatch(volume -> !volume.getNodeIdsList().contains(former.getNodeId()));
     }
 
     private Task.Builder like(Service service, Task former) {
@@ -137,6 +148,11 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
 
     void holdPorts(Migration migration, boolean held) {
         each(migration, service -> service.setPortsHeld(held));
+    }
+
+    /** The ports of a stopped service stay held until it starts, because they would refuse Docker's clients. */
+    void releaseStarted(Migration migration) {
+        each(migration, service -> service.setPortsHeld(service.getPortsHeld() && service.hasStopped()));
     }
 
     void remove(Migration migration) {

@@ -9,15 +9,16 @@ import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.NetworkFeatures;
+import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.Service;
 import dev.muster.api.SwarmSnapshot;
 import dev.muster.api.Task;
 import dev.muster.manager.state.Migrations;
+import dev.muster.manager.text.Words;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
 record MigrationPlanner(
         TwoClusters clusters,
         Map<MigrationHost, DockerHost> dockers,
-        Set<String> givenSecrets,
+        PlanMigrationRequest request,
         RandomGenerator random) {
     private static final String DOCKERS_CHAIN = "ip filter FORWARD";
 
@@ -38,7 +39,7 @@ record MigrationPlanner(
     record Plan(PlanMigrationResponse response, Map<String, GroupPlanner.Planned> groups) {}
 
     /** What the plan needs to know of each host's Docker. */
-    static DockerHostRequest request(SwarmSnapshot swarm) {
+    static DockerHostRequest inspection(SwarmSnapshot swarm) {
         return DockerHostRequest.newBuilder()
                 .setMeasure(true)
                 .addAllServices(
@@ -57,7 +58,7 @@ record MigrationPlanner(
         hosts(response);
         var tasks = swarm.getTasksList().stream().collect(Collectors.groupingBy(Task::getServiceId));
         var planned = new TreeMap<String, GroupPlanner.Planned>();
-        SwarmGroups.of(swarm.getServicesList()).forEach((name, services) -> {
+        SwarmGroups.of(withoutFinished(response)).forEach((name, services) -> {
             var begun = begun(name, services);
             if (begun.isEmpty()) {
                 var group = planner().plan(name, services, tasks);
@@ -80,7 +81,7 @@ record MigrationPlanner(
         planner()
                 .tryObjects(SwarmObjects.unused(swarm))
                 .forEach(reason -> response.addNotes("not copied, and not in use: " + reason));
-        givenSecrets.stream()
+        request.getGivenSecretsList().stream()
                 .filter(name -> swarm.getSecretsList().stream()
                         .noneMatch(secret -> Names.of(secret).equals(name)))
                 .forEach(name -> response.addBlockers("the swarm has no secret " + name + ". Check --secret"));
@@ -94,11 +95,32 @@ record MigrationPlanner(
             response.addNotes(
                     "the swarm's ingress network is encrypted, and Muster's is not. To keep that, create Muster's again first");
         }
+        if (!planned.isEmpty()) {
+            response.addNotes("Docker deletes the logs and the temporary files of the containers that it stops");
+        }
         return new Plan(response.build(), planned);
     }
 
+    /** After `finish`, some services stay in the swarm to keep their names taken. */
+    private List<Service> withoutFinished(PlanMigrationResponse.Builder response) {
+        var known = Migrations.all(clusters.state()).stream()
+                .flatMap(migration -> migration.getServicesList().stream())
+                .map(MigratedService::getSwarmId)
+                .collect(Collectors.toSet());
+        var finished = clusters.swarm().getServicesList().stream()
+                .filter(service -> SwarmGroups.hasMoved(service.getSpec()) && !known.contains(service.getId()))
+                .toList();
+        if (!finished.isEmpty()) {
+            response.addNotes("left out, because a finished migration has stopped them in the swarm: "
+                    + Words.join(finished, Names::of));
+        }
+        return clusters.swarm().getServicesList().stream()
+                .filter(service -> !finished.contains(service))
+                .toList();
+    }
+
     private GroupPlanner planner() {
-        return new GroupPlanner(clusters, dockers, givenSecrets, random);
+        return new GroupPlanner(clusters, dockers, request, random);
     }
 
     private List<Migration> begun(String name, List<Service> services) {
@@ -138,6 +160,9 @@ record MigrationPlanner(
         dockers.forEach((host, docker) -> {
             if (!docker.getProblem().isEmpty()) {
                 response.addBlockers(docker.getProblem());
+            } else if (!SwarmHosts.isCurrent(clusters.state(), host)) {
+                response.addBlockers("Muster on " + host.getHostname()
+                        + " is too old to keep all the data of Docker's containers. Upgrade it");
             } else if (!docker.getNodeId().equals(host.getSwarmNodeId())) {
                 response.addBlockers(
                         "Muster's node " + host.getHostname() + " is another host than the swarm's node of that name");

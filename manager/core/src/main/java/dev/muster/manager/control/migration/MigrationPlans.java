@@ -13,7 +13,6 @@ import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.RunMigrationRequest;
 import dev.muster.api.Secret;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.SwarmSnapshot;
 import dev.muster.api.Timestamps;
 import dev.muster.api.channel.NodeCall;
@@ -33,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -55,16 +53,14 @@ public record MigrationPlans(
             RandomGenerator random) {
         var clusters = TwoClusters.assumed(swarm);
         var dockers = Stream.ofNullable(clusters.hosts().get(swarm.getNodeId()))
-                .collect(Collectors.toMap(host -> host, _ -> docker.apply(MigrationPlanner.request(swarm))));
-        var response = new MigrationPlanner(clusters, dockers, Set.copyOf(request.getGivenSecretsList()), random)
-                .plan().response().toBuilder();
+                .collect(Collectors.toMap(host -> host, _ -> docker.apply(MigrationPlanner.inspection(swarm))));
+        var response = new MigrationPlanner(clusters, dockers, request, random).plan().response().toBuilder();
         for (var group : response.getGroupsBuilderList()) {
             // Other hosts may have more.
             group.getVolumesBuilderList().stream()
                     .filter(_ -> clusters.hosts().size() > 1)
                     .forEach(GroupPlan.Volume.Builder::clearBytes);
-            imagesOf(group.getServicesList())
-                    .forEach(image -> group.addImagesBuilder().setName(image).setPullable(true));
+            group.getImagesBuilderList().forEach(image -> image.setPullable(true));
         }
         swarm.getNodesList().stream()
                 .filter(node -> TwoClusters.isReady(node) && !node.getId().equals(swarm.getNodeId()))
@@ -75,22 +71,12 @@ public record MigrationPlans(
     }
 
     public PlanMigrationResponse plan(SwarmSnapshot swarm, PlanMigrationRequest request) {
-        var response = plan(clusters(swarm), Set.copyOf(request.getGivenSecretsList())).response().toBuilder();
-        var waiting = response.getGroupsBuilderList().stream()
-                .filter(group -> !group.hasStep())
-                .toList();
-        var found = Parallel.map(
-                imagesOf(waiting.stream()
-                        .flatMap(group -> group.getServicesList().stream())
-                        .toList()),
-                this::find);
-        for (var group : waiting) {
-            for (var image : imagesOf(group.getServicesList())) {
-                var problem = problem(Objects.requireNonNull(found.get(image)));
-                group.addImagesBuilder()
-                        .setName(image)
-                        .setPullable(problem.isEmpty())
-                        .setProblem(problem.orElse(""));
+        var response = plan(clusters(swarm), request).response().toBuilder();
+        var found = find(response.getGroupsList());
+        for (var group : response.getGroupsBuilderList()) {
+            for (var image : group.getImagesBuilderList()) {
+                var problem = problem(Objects.requireNonNull(found.get(image.build())));
+                image.setPullable(problem.isEmpty()).setProblem(problem.orElse(""));
             }
         }
         return response.setHasCluster(true).build();
@@ -105,38 +91,40 @@ public record MigrationPlans(
         return TwoClusters.of(transactions.read(), swarm);
     }
 
-    private MigrationPlanner.Plan plan(TwoClusters clusters, Set<String> givenSecrets) {
-        ControlFailure.requireLevel(clusters.state(), FeatureLevel.V0_2_0, "a migration");
+    private MigrationPlanner.Plan plan(TwoClusters clusters, PlanMigrationRequest request) {
+        ControlFailure.requireLevel(clusters.state(), FeatureLevel.V0_3_0, "a migration");
         var hosts = new SwarmHosts(
                 nodes,
                 clusters.state(),
                 clusters.hosts().values().stream()
                         .sorted(Comparator.comparing(MigrationHost::getHostname))
                         .toList());
-        var request = MigrationPlanner.request(clusters.swarm());
+        var inspection = MigrationPlanner.inspection(clusters.swarm());
         var dockers = hosts.each(host -> {
             try {
-                return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
+                return hosts.ask(host, NodeCall.INSPECT_DOCKER, inspection, SwarmHosts.QUICK);
             } catch (RpcFailure e) {
                 return DockerHost.newBuilder().setProblem(e.text()).build();
             }
         });
-        return new MigrationPlanner(clusters, dockers, givenSecrets, random).plan();
+        return new MigrationPlanner(clusters, dockers, request, random).plan();
     }
 
     /** Copies what needs no task of the swarm, and queues the groups. */
     public MigrationsResponse run(SwarmSnapshot swarm, RunMigrationRequest request) {
         var given = request.getSecretsMap();
-        var plan = plan(clusters(swarm), given.keySet());
+        var plan = plan(
+                clusters(swarm),
+                PlanMigrationRequest.newBuilder()
+                        .addAllGivenSecrets(given.keySet())
+                        .addAllAccepted(request.getAcceptedList())
+                        .build());
         var groups = new TreeSet<>(request.getPlanIdsMap().keySet())
                 .stream().map(name -> agreed(plan, name, request)).toList();
-        var found = Parallel.map(
-                imagesOf(groups.stream()
-                        .flatMap(group -> group.plan().getServicesList().stream())
-                        .toList()),
-                this::find);
+        var found = find(groups.stream().map(GroupPlanner.Planned::plan).toList());
         var queued = groups.stream()
-                .map(group -> pinned(group.migration(), found).setTimeout(request.getTimeout()))
+                .map(group ->
+                        pinned(group, found).setTimeout(Migrations.timeout(request.hasTimeout(), request.getTimeout())))
                 .toList();
         transactions.commit("RunMigration", (state, changes) -> {
             TwoClusters.of(state, swarm).changedNodes().forEach(changes::update);
@@ -193,18 +181,23 @@ public record MigrationPlans(
         return group;
     }
 
-    private static Set<String> imagesOf(List<ServiceSpec> specs) {
-        return specs.stream()
-                .map(spec -> spec.getTask().getContainer().getImage())
-                .collect(Collectors.toCollection(TreeSet::new));
+    private Map<GroupPlan.Image, ImageResolver.Resolution> find(List<GroupPlan> groups) {
+        return Parallel.map(
+                groups.stream()
+                        .flatMap(group -> group.getImagesList().stream())
+                        .distinct()
+                        .toList(),
+                this::find);
     }
 
-    /** A shared image has a digest of its own, so it is found by its tag. */
-    private ImageResolver.Resolution find(String image) {
-        var found = images.resolve(image, "");
+    /** A shared image has a digest of its own, so it is found by its tag. The nodes compare it with the one that runs. */
+    private ImageResolver.Resolution find(GroupPlan.Image image) {
+        var found = image.getId().isEmpty()
+                ? images.resolve(image.getName(), "")
+                : new ImageResolver.Missing("the one that runs on " + image.getHost() + " is from no registry");
         return found instanceof ImageResolver.Resolved
                 ? found
-                : images.shared(image.replaceFirst("@.*", ""))
+                : images.shared(image.getName().replaceFirst("@.*", ""))
                         .<ImageResolver.Resolution>map(ImageResolver.Shared::resolved)
                         .orElse(found);
     }
@@ -219,11 +212,14 @@ public record MigrationPlans(
     }
 
     /** Pins the images as a deploy does, so that the next deploy finds nothing to change. */
-    private static Migration.Builder pinned(Migration migration, Map<String, ImageResolver.Resolution> found) {
-        var pinned = migration.toBuilder();
+    private static Migration.Builder pinned(
+            GroupPlanner.Planned group, Map<GroupPlan.Image, ImageResolver.Resolution> found) {
+        var images = group.plan().getImagesList().stream()
+                .collect(Collectors.toMap(GroupPlan.Image::getName, image -> image));
+        var pinned = group.migration().toBuilder();
         for (var service : pinned.getServicesBuilderList()) {
             var container = service.getSpecBuilder().getTaskBuilder().getContainerBuilder();
-            var resolution = Objects.requireNonNull(found.get(container.getImage()));
+            var resolution = Objects.requireNonNull(found.get(images.get(container.getImage())));
             if (!(resolution instanceof ImageResolver.Resolved resolved)) {
                 throw ControlFailure.precondition("the nodes cannot get the image " + container.getImage() + ": "
                         + problem(resolution).orElseThrow() + ". Run `muster registry login` or `muster image share`");

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
 
 /**
  * Takes the steps of migrations, on the leader. Each step can be repeated, and the next one begins only when it is
- * stored, so a new leader continues where the old one has stopped. One thread at a time, except for {@link #watch}.
+ * stored, so a new leader continues where the old one has stopped. One thread at a time.
  */
 public final class MigrationSteps {
     /** Time for the requests that the old tasks still have. */
@@ -70,12 +71,12 @@ public final class MigrationSteps {
         this.termBegan = clock.instant();
     }
 
-    /** The group whose turn it is: one that has begun, or else the first that waits. */
+    /** The group whose turn it is: one that has begun and can go on, or else the first that waits. */
     public static Optional<Migration> current(ClusterState state) {
         return Migrations.all(state).stream()
                 .filter(Migrations::isUnderWay)
-                .min(Comparator.comparing((Migration one) ->
-                                one.getStep() == Step.QUEUED || one.getStep() == Step.PREPARING_RETURN)
+                .min(Comparator.comparing((Migration one) -> Migrations.waitsForLostNode(state, one))
+                        .thenComparing(one -> one.getStep() == Step.QUEUED || one.getStep() == Step.PREPARING_RETURN)
                         .thenComparing(one -> !Migrations.isPaused(one)));
     }
 
@@ -205,6 +206,7 @@ public final class MigrationSteps {
         hosts.each(host -> Migrations.pulledOn(migration, host.getNodeId())
                 .map(container -> PullRequest.newBuilder()
                         .setContainer(container)
+                        .putAllDockerImages(dockerImages(migration, container.getImage(), host.getNodeId()))
                         .setLogin(hosts.state()
                                 .loginFor(container.getImage())
                                 .map(ClusterLogin::getAuth)
@@ -214,6 +216,14 @@ public final class MigrationSteps {
                         .build())
                 .map(request -> hosts.ask(host, NodeCall.PULL, request, SwarmHosts.LONG))
                 .toList());
+    }
+
+    private static Map<String, String> dockerImages(Migration migration, String image, String nodeId) {
+        return migration.getServicesList().stream()
+                .filter(service -> service.containsImageIds(nodeId)
+                        && service.getSpec().getTask().getContainer().getImage().equals(image))
+                .collect(Collectors.toMap(
+                        service -> Names.of(service.getSpec()), service -> service.getImageIdsOrThrow(nodeId)));
     }
 
     private void drain(Migration migration) {
@@ -316,21 +326,7 @@ public final class MigrationSteps {
         });
     }
 
-    /** Notes which services of a moved group run in the swarm again. Any thread. */
-    public void watch(Migration migration) {
-        var hosts = new SwarmHosts(nodes, transactions.afterwards(), migration.getHostsList());
-        var names = new SwarmServices(hosts, migration)
-                .active().stream().map(service -> Names.of(service.getSpec())).toList();
-        var warning = names.isEmpty() ? "" : "the swarm runs " + Words.few(names) + " again, in addition to Muster";
-        if (!warning.equals(migration.getWarning())) {
-            change(
-                    migration,
-                    (stored, services) -> services.changes()
-                            .update(stored.toBuilder().setWarning(warning).build()));
-        }
-    }
-
-    /** After a step: removes the task with the secrets, and the copies of volumes that have not moved. */
+    /** After a step: removes the task with the secrets, and undoes what was prepared for volumes that have not moved. */
     public void cleanUp(Migration step) {
         var state = transactions.afterwards();
         var hosts = new SwarmHosts(nodes, state, step.getHostsList());
@@ -343,6 +339,7 @@ public final class MigrationSteps {
                 && step.getStep() != Step.QUEUED
                 && step.getStep() != Step.COPYING) {
             new MigratedVolumes(hosts.only(hosts::isReady), step).move(Direction.UNDO, false);
+            new SwarmServices(hosts.only(hosts::isReady), step).putVolumesBack();
         }
     }
 }

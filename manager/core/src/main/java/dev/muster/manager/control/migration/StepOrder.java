@@ -89,10 +89,12 @@ final class StepOrder {
             }
             case QUEUED, COPYING, PREPARING, STOPPING_SWARM, MOVING_VOLUMES, MOVED, PREPARING_RETURN, UNRECOGNIZED -> {}
         }
+        if (!migration.getSecondWriter()) {
+            next.clearWarning();
+        }
         var begun = next.setStep(step)
                 .setSince(Timestamps.of(services.changes().at()))
                 .clearWaiting()
-                .clearWarning()
                 .build();
         services.changes().update(begun);
         return begun;

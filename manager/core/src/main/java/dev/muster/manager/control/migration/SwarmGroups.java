@@ -1,5 +1,8 @@
 package dev.muster.manager.control.migration;
 
+import dev.muster.api.MigratedService;
+import dev.muster.api.MigratedVolume;
+import dev.muster.api.MigrationOrBuilder;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachmentConfig;
@@ -7,7 +10,10 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -62,15 +69,44 @@ final class SwarmGroups {
 
     /** A service outside of stacks counts as a stack of its own name. */
     static String stack(ServiceSpec spec) {
-        return spec.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, Names.of(spec));
+        var labels = spec.getAnnotations().getLabelsMap();
+        return labels.getOrDefault(StackCheck.NAMESPACE_LABEL, labels.getOrDefault(SwarmMarks.MOVED, Names.of(spec)));
+    }
+
+    /** Whether a migration keeps this service of the swarm stopped. */
+    static boolean hasMoved(ServiceSpec spec) {
+        return spec.getAnnotations().containsLabels(SwarmMarks.MOVED)
+                && spec.getTask().getPlacement().getConstraintsList().contains(SwarmMarks.NOWHERE);
     }
 
     /** The names of the volumes that outlive a task. */
     static Stream<String> volumes(ServiceSpec spec) {
-        return spec.getTask().getContainer().getMountsList().stream()
-                .filter(mount -> mount.getType() == Mount.Type.VOLUME
-                        && !mount.getSource().isEmpty())
-                .map(Mount::getSource);
+        return spec.getTask().getContainer().getMountsList().stream().flatMap(mount -> volume(mount).stream());
+    }
+
+    /** The volume that it mounts, by its name or by its path. */
+    static Optional<String> volume(Mount mount) {
+        return mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()
+                ? Optional.of(mount.getSource())
+                : DockerDirectory.volume(mount);
+    }
+
+    /** What it writes to that no rename takes away from Docker: directories of hosts, and volumes that are mounted. */
+    static List<String> unprotected(MigrationOrBuilder group, MigratedService service) {
+        var mounted = group.getVolumesList().stream()
+                .filter(MigratedVolume::getMounted)
+                .map(MigratedVolume::getName)
+                .toList();
+        return service.getSpec().getTask().getContainer().getMountsList().stream()
+                .filter(mount -> !mount.getReadOnly())
+                .filter(mount -> volume(mount)
+                        .map(name -> mounted.contains(name)
+                                || (mount.getType() == Mount.Type.VOLUME && !HomeVolumes.isLocal(mount)))
+                        .orElse(mount.getType() == Mount.Type.BIND
+                                && !DockerDirectory.isSocket(mount)
+                                && !DockerDirectory.isIn(mount.getSource(), DockerDirectory.PATH)))
+                .map(Mount::getSource)
+                .toList();
     }
 
     /** Whether its tasks may keep data on their hosts. */

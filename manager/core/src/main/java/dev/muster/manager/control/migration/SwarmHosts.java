@@ -2,8 +2,11 @@ package dev.muster.manager.control.migration;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
+import dev.muster.api.ContainerOrder;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigrationHost;
+import dev.muster.api.Names;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.SwarmReport;
 import dev.muster.api.channel.NodeCall;
@@ -42,6 +45,27 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
                 channel,
                 state,
                 hosts.stream().filter(host -> nodeIds.test(host.getNodeId())).toList());
+    }
+
+    /** An earlier node neither describes Docker's containers nor takes orders for them. */
+    static boolean isCurrent(ClusterState state, MigrationHost host) {
+        return state.node(host.getNodeId())
+                .filter(node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_3_0)
+                .isPresent();
+    }
+
+    void order(ContainerOrder.Action action, List<MigratedService> services) {
+        order(ContainerOrder.newBuilder()
+                .setAction(action)
+                .addAllServiceNames(
+                        services.stream().map(one -> Names.of(one.getSpec())).toList())
+                .build());
+    }
+
+    void order(ContainerOrder order) {
+        each(host -> isCurrent(state, host)
+                ? ask(host, NodeCall.ORDER_CONTAINERS, order, QUICK)
+                : Empty.getDefaultInstance());
     }
 
     boolean isReady(String nodeId) {
@@ -88,10 +112,15 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
     /** Gives services of the swarm a form, and returns their reports in the same order. */
     Map<MigratedService, SwarmReport.Entry> order(
             SwarmOrder.Form form, List<MigratedService> services, boolean overwrite) {
-        var order = SwarmOrder.newBuilder().setForm(form).setOverwrite(overwrite);
+        return order(SwarmOrder.newBuilder().setForm(form).setOverwrite(overwrite), services);
+    }
+
+    Map<MigratedService, SwarmReport.Entry> order(SwarmOrder.Builder order, List<MigratedService> services) {
         services.forEach(service -> order.addServicesBuilder()
                 .setId(service.getSwarmId())
                 .setStoredSpec(service.getStoredSpec())
+                .putAllKeptVolumes(service.getKeptVolumesMap())
+                .setImage(service.getReturnImage())
                 .addAllConstraints(constraints(service.getReturnToList())));
         var reports = new LinkedHashMap<MigratedService, SwarmReport.Entry>();
         if (!services.isEmpty()) {

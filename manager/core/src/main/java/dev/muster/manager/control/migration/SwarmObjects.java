@@ -144,10 +144,6 @@ record SwarmObjects(SwarmSnapshot swarm, List<Network> networks, List<Secret> se
 
     private void copy(ClusterState state, ChangeSetBuilder changes, Network network, RandomGenerator random) {
         var spec = network.getSpec();
-        if (swarm.getAttachedNetworksList().contains(network.getId())) {
-            throw ControlFailure.precondition("stand-alone containers use it, and would lose its services. Disconnect"
-                    + " them, or make them services. `docker network inspect` on each host lists them");
-        }
         var own = state.networkNamed(Names.of(network)).map(Network::getSpec);
         if (own.isPresent()) {
             if (own.get().getInternal() != spec.getInternal()

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.migration;
 
+import dev.muster.api.ContainerOrder;
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerHostRequest;
 import dev.muster.api.MigratedService;
@@ -8,12 +9,14 @@ import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.SwarmReport;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
+import dev.muster.rpc.RpcFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +47,19 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
                 throw ControlFailure.precondition(
                         "the swarm has moved " + name + " to another host after the plan. Run the command again");
             }
+            var tasks = service.getTasksList().stream().map(Task::getId).toList();
+            if (service.getKeptVolumesCount() > 0
+                    && report.getTasksList().stream()
+                            .anyMatch(task -> TaskStates.runs(task) && !tasks.contains(task.getId()))) {
+                throw ControlFailure.precondition("the swarm has restarted " + name
+                        + " with a new anonymous volume after the plan. Run the command again");
+            }
         });
     }
 
     /** @param overwrite also stop services that somebody has changed */
     void stop(boolean overwrite) {
+        hosts.order(ContainerOrder.Action.KEEP_VOLUMES, migration.getServicesList());
         var reports = hosts.order(Form.STOPPED, Migrations.live(migration), overwrite);
         if (!overwrite) {
             requireAsPlanned(reports);
@@ -70,6 +81,19 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
         await("stop", reports.keySet().stream().filter(service -> running.contains(service.getSwarmId())));
     }
 
+    /** For a move that has ended before the stop: the tasks that still run get their anonymous volumes back. */
+    void putVolumesBack() {
+        var running = hosts.order(Form.ANY, migration.getServicesList(), false).values().stream()
+                .filter(report -> report.getForm() != Form.STOPPED)
+                .flatMap(report -> report.getTasksList().stream())
+                .filter(task -> TaskStates.runs(task) && TaskStates.active(task))
+                .map(Task::getId);
+        hosts.order(ContainerOrder.newBuilder()
+                .setAction(ContainerOrder.Action.PUT_BACK_VOLUMES)
+                .addAllTaskIds(running.toList())
+                .build());
+    }
+
     /** Asks each host's Docker, so it also shows that all can be reached. */
     Map<MigrationHost, DockerHost> inspect() {
         var request = DockerHostRequest.newBuilder()
@@ -89,7 +113,15 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
                 .collect(Collectors.partitioningBy(service -> service.getReturnToCount() > 0));
         var reports = new LinkedHashMap<>(hosts.order(Form.STORED, placed.getOrDefault(false, List.of()), false));
         reports.putAll(hosts.order(Form.ANY, placed.getOrDefault(true, List.of()), false));
-        hosts.order(Form.PLACED, where(reports, (_, report) -> report.getForm() == Form.STOPPED), false);
+        hosts.order(
+                Form.PLACED, withoutContainers(where(reports, (_, report) -> report.getForm() == Form.STOPPED)), false);
+        // One that had ended is stopped only if something has started it again.
+        hosts.order(
+                Form.STORED,
+                migration.getServicesList().stream()
+                        .filter(MigratedService::getEnded)
+                        .toList(),
+                false);
         var missing = where(
                 reports,
                 (service, report) -> report.getForm() != Form.ANY
@@ -105,11 +137,29 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
         return where(reports, (service, report) -> report.getForm() == Form.STOPPED || missing.contains(service));
     }
 
-    /** Those that have tasks in the swarm. */
-    List<MigratedService> active() {
-        return where(
-                hosts.order(Form.ANY, migration.getServicesList(), false),
-                (_, report) -> report.getTasksList().stream().anyMatch(TaskStates::active));
+    /** A swarm does not wait for a container that it is still stopping. A host that cannot be asked holds nothing up. */
+    private List<MigratedService> withoutContainers(List<MigratedService> services) {
+        var request = DockerHostRequest.newBuilder()
+                .addAllServices(
+                        services.stream().map(MigratedService::getSwarmId).toList())
+                .build();
+        var stopping = hosts
+                .only(id ->
+                        services.stream().anyMatch(one -> one.getReturnToList().contains(id)))
+                .each(host -> {
+                    try {
+                        return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
+                    } catch (RpcFailure _) {
+                        return DockerHost.getDefaultInstance();
+                    }
+                })
+                .values()
+                .stream()
+                .flatMap(docker -> docker.getActiveServicesList().stream())
+                .toList();
+        return services.stream()
+                .filter(one -> !stopping.contains(one.getSwarmId()))
+                .toList();
     }
 
     private static List<MigratedService> where(

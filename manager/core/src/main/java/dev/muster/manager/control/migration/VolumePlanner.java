@@ -3,19 +3,18 @@ package dev.muster.manager.control.migration;
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerVolume;
 import dev.muster.api.GroupPlan;
-import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.TaskStates;
-import dev.muster.api.container.DockerDirectory;
 import dev.muster.host.SizeText;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,9 +24,13 @@ import java.util.TreeMap;
  *
  * @param migration has its services
  */
-record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder plan, Migration.Builder migration) {
+record VolumePlanner(
+        Map<MigrationHost, DockerHost> dockers,
+        GroupPlan.Builder plan,
+        Migration.Builder migration,
+        Differences differences) {
     void addAll() {
-        var users = new TreeMap<String, List<MigratedService>>();
+        var users = new TreeMap<String, List<VolumeCopies.User>>();
         for (var service : migration.getServicesList()) {
             for (var mount : service.getSpec().getTask().getContainer().getMountsList()) {
                 if (mount.getType() == Mount.Type.CLUSTER
@@ -36,17 +39,23 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
                 } else if (mount.getType() == Mount.Type.VOLUME
                         && mount.getSource().contains("{{")) {
                     block(Names.of(service.getSpec()) + " has placeholders in the volume name " + mount.getSource());
-                } else if (mount.getType() == Mount.Type.VOLUME
-                        && !mount.getSource().isEmpty()) {
-                    users.computeIfAbsent(mount.getSource(), _ -> new ArrayList<>())
-                            .add(service);
-                } else if (mount.getType() == Mount.Type.BIND) {
-                    DockerDirectory.warning(mount.getSource())
-                            .ifPresent(text -> plan.addNotes(Names.of(service.getSpec()) + ": " + text));
+                } else {
+                    SwarmGroups.volume(mount)
+                            .ifPresent(name -> users.computeIfAbsent(name, _ -> new ArrayList<>())
+                                    .add(new VolumeCopies.User(service, mount)));
                 }
             }
         }
         users.forEach(this::add);
+        for (var service : Migrations.live(migration.build())) {
+            var paths = SwarmGroups.unprotected(migration, service);
+            if (!paths.isEmpty()) {
+                plan.addNotes(
+                        Names.of(service.getSpec()) + " writes to " + Words.list(paths)
+                                + ", which Docker can still reach after the move. A deploy there fails, and scaling starts"
+                                + " nothing. If anything else starts it there, Muster kills it, but the data may be damaged by then");
+            }
+        }
         dockers.forEach(this::requireSpace);
     }
 
@@ -74,46 +83,43 @@ record VolumePlanner(Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder p
         plan.addBlockers(reason + GroupPlanner.BY_HAND);
     }
 
-    private void add(String name, List<MigratedService> users) {
+    private void add(String name, List<VolumeCopies.User> users) {
         users.stream()
+                .map(VolumeCopies.User::service)
                 .filter(user -> SwarmGroups.isSingle(user.getSpec())
                         && user.getTasksList().stream()
                                 .anyMatch(task -> TaskStates.active(task) && !SlotTasks.hasStarted(task)))
                 .forEach(user -> plan.addBlockers(Names.of(user.getSpec())
                         + " does not run in the swarm, so it is not known which host has the newest data of " + name
                         + ". Wait until it runs, or scale it to 0"));
-        var homes = Migrations.nodeIds(users.stream().flatMap(user -> user.getTasksList().stream()));
-        // A swarm leaves old volumes on each host on which a task once ran.
-        boolean single = users.stream()
-                .allMatch(user -> SwarmGroups.isSingle(user.getSpec())
-                        && user.getTasksList().stream().anyMatch(SlotTasks::hasStarted));
-        var moved = MigratedVolume.newBuilder().setName(name);
-        var shown = GroupPlan.Volume.newBuilder().setName(name);
-        var found = new ArrayList<DockerVolume>();
-        var stale = new ArrayList<String>();
+        var copies = new LinkedHashMap<MigrationHost, DockerVolume>();
         dockers.forEach((host, docker) -> docker.getVolumesList().stream()
                 .filter(volume -> volume.getName().equals(name) && volume.getExists())
-                .forEach(volume -> {
-                    boolean home = homes.contains(host.getNodeId());
-                    if (home || volume.getMounted() || (!single && !volume.getEmptied())) {
-                        check(volume, host.getHostname());
-                        found.add(volume);
-                        moved.addNodeIds(host.getNodeId());
-                        shown.addHosts(host.getHostname());
-                    } else if (volume.getHasFiles()) {
-                        stale.add(host.getHostname());
-                    }
-                }));
-        var onDisk = found.stream().filter(volume -> !volume.getMounted()).toList();
+                .forEach(volume -> copies.put(host, volume)));
+        var moving = new VolumeCopies(name, users, copies, plan, differences).choose();
+        var moved = MigratedVolume.newBuilder().setName(name);
+        var shown = GroupPlan.Volume.newBuilder().setName(name);
+        moving.forEach((host, volume) -> {
+            check(volume, host.getHostname());
+            moved.addNodeIds(host.getNodeId()).setMounted(moved.getMounted() || volume.getMounted());
+            shown.addHosts(host.getHostname());
+        });
+        var onDisk =
+                moving.values().stream().filter(volume -> !volume.getMounted()).toList();
         if (!onDisk.isEmpty() && onDisk.stream().allMatch(DockerVolume::hasBytes)) {
             shown.setBytes(onDisk.stream().mapToLong(DockerVolume::getBytes).sum());
         }
-        if (!stale.isEmpty()) {
-            plan.addNotes("volume " + name + " also has files on " + Words.few(stale)
-                    + ", where it is not in use. They stay in Docker");
-        }
+        users.stream()
+                .filter(user -> user.service().getKeptVolumesMap().containsValue(name))
+                .forEach(user -> shown.setReplaces("it replaces the anonymous volume of "
+                        + Names.of(user.service().getSpec()) + " at "
+                        + user.mount().getTarget()
+                        + ", and ties the service to that host"));
         plan.addVolumes(shown.setNeedsCopy(onDisk.stream().anyMatch(DockerVolume::getNeedsCopy)));
-        migration.addVolumes(moved.setSingle(single && onDisk.size() == 1 && found.size() == 1));
+        migration.addVolumes(moved.setSingle(moving.size() == 1
+                && onDisk.size() == 1
+                && users.stream().filter(VolumeCopies.User::writes).allMatch(VolumeCopies.User::hasOneTask)
+                && users.stream().anyMatch(VolumeCopies.User::hasOneTask)));
     }
 
     private void check(DockerVolume volume, String host) {

@@ -121,7 +121,9 @@ public final class Services {
             throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
         }
         var admission = ServiceAdmission.beside(state);
-        var resolved = admission.references().resolve(ImagePins.stored(state, AutoscaledCount.kept(state, spec)));
+        var resolved = admission
+                .references()
+                .resolve(ImagePins.stored(state, KeptMounts.kept(state, AutoscaledCount.kept(state, spec))));
         var stored = state.service(id);
         new RouteAdmission(state, List.of(), Set.of(id), clock.instant()).require(List.of(resolved));
         admission.require(resolved, stored);
@@ -267,7 +269,7 @@ public final class Services {
         var written = transactions.write(
                 "StartService",
                 Service.class,
-                (state, changes) -> StoppedServices.start(Lookup.service(state, request.getId()), changes));
+                (state, changes) -> StoppedServices.start(state, Lookup.service(state, request.getId()), changes));
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
     }
 

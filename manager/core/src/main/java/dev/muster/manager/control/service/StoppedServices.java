@@ -12,6 +12,8 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
@@ -40,16 +42,20 @@ public final class StoppedServices {
         return stopped;
     }
 
-    static Service start(Service service, ChangeSetBuilder changes) {
+    static Service start(ClusterState state, Service service, ChangeSetBuilder changes) {
         requireStoppable(service);
-        if (service.hasStopped() && service.getPortsHeld()) {
+        if (service.hasStopped()
+                && service.getPortsHeld()
+                && Migrations.all(state).stream()
+                        .flatMap(group -> group.getServicesList().stream())
+                        .anyMatch(migrated -> migrated.getServiceId().equals(service.getId()))) {
             throw ControlFailure.precondition("service " + Names.of(service)
                     + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
         }
         if (!service.hasStopped()) {
             return service;
         }
-        var next = service.toBuilder().clearStopped();
+        var next = service.toBuilder().clearStopped().clearPortsHeld();
         if (JobRuns.isScheduled(service)) {
             ScheduledJobs.plan(next, changes.at());
         }

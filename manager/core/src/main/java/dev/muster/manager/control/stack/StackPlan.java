@@ -26,6 +26,7 @@ import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.EarlierContent;
 import dev.muster.manager.control.service.ImagePins;
+import dev.muster.manager.control.service.KeptMounts;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
@@ -291,7 +292,9 @@ final class StackPlan {
         var name = spec.getAnnotations().getName();
         StackCheck.within("service " + name, () -> {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
-            var resolved = references.resolve(ImagePins.stored(state, AutoscaledCount.kept(state, spec)));
+            var resolved = references.resolve(
+                    ImagePins.stored(state, KeptMounts.kept(state, AutoscaledCount.kept(state, spec))));
+            notes.addAll(KeptMounts.warnings(state, spec));
             AutoscaledCount.warning(state, spec).ifPresent(notes::add);
             AutoscaledCount.unreachableAim(state, spec).ifPresent(notes::add);
             var stored = state.serviceNamed(name);

@@ -8,6 +8,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.Migration;
 import dev.muster.api.Service;
 import dev.muster.manager.address.AddressStatuses;
 import dev.muster.manager.consequence.UnseenLosses;
@@ -106,6 +107,12 @@ public record Status(Transactions transactions, HealthCache health) {
                     .flatMap(part -> state.service(part.getId()).stream())
                     .filter(service -> Rejections.open(service).isPresent())
                     .forEach(service -> changes.update(Rejections.closed(service)));
+            return true;
+        }
+        var group = Migrations.named(state, name).filter(Migration::getSecondWriter);
+        if (topic == Topic.MIGRATION && problem.getId().equals(name) && group.isPresent()) {
+            changes.update(
+                    group.get().toBuilder().clearSecondWriter().clearWarning().build());
             return true;
         }
         int managers = state.managers().size();

@@ -21,20 +21,15 @@ final class MigrationHealth {
 
     static List<HealthProblem> all(ClusterState state, Instant now) {
         return Migrations.all(state).stream()
-                .flatMap(group -> of(group, now).stream())
+                .flatMap(group -> of(state, group, now).stream())
                 .toList();
     }
 
-    private static Optional<HealthProblem> of(Migration group, Instant now) {
-        if (!group.getWarning().isEmpty()) {
-            return problem(
-                    group,
-                    Mark.WARN,
-                    "has services that run in Docker Swarm again",
-                    group.getWarning(),
-                    "Scale them to 0 in Docker, and deploy only with Muster.");
-        }
+    private static Optional<HealthProblem> of(ClusterState state, Migration group, Instant now) {
         boolean down = Migrations.isPaused(group);
+        if (!group.getWarning().isEmpty() && !down) {
+            return Optional.of(ranAgain(group));
+        }
         if ((down || !group.getWaiting().isEmpty())
                 && Migrations.isUnderWay(group)
                 && group.getStep() != Step.QUEUED
@@ -45,7 +40,9 @@ final class MigrationHealth {
                     down ? Mark.BAD : Mark.WARN,
                     down ? "is waiting, and its services are paused" : "is waiting",
                     group.getWaiting(),
-                    "Follow it with: muster migrate status");
+                    Migrations.waitsForLostNode(state, group)
+                            ? "Start that node. If it is gone for good, remove it with muster node rm: the group then returns without its data."
+                            : "Follow it with: muster migrate status");
         }
         if (group.getFailure().isEmpty()) {
             return Optional.empty();
@@ -64,6 +61,26 @@ final class MigrationHealth {
                                 + group.getId();
                     default -> "Follow it with: muster migrate status";
                 });
+    }
+
+    private static HealthProblem ranAgain(Migration group) {
+        var problem = group.getSecondWriter()
+                ? problem(
+                        group,
+                        Mark.BAD,
+                        "has had a second writer on its data",
+                        group.getWarning(),
+                        "Turn off what has started it in Docker. Check the data, and restore a backup if it is damaged."
+                                + " Then run: muster status --dismiss " + group.getId())
+                : problem(
+                        group,
+                        Mark.WARN,
+                        "has services that run in Docker Swarm again",
+                        group.getWarning(),
+                        "Scale them to 0 in Docker, and deploy only with Muster.");
+        return problem.orElseThrow().toBuilder()
+                .setSince(group.hasWarnedAt() ? group.getWarnedAt() : group.getSince())
+                .build();
     }
 
     private static Optional<HealthProblem> problem(Migration group, Mark mark, String text, String why, String fix) {

@@ -20,6 +20,7 @@ import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Migrations;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -43,10 +44,13 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         return created(Service.newBuilder().setId(id), spec, now);
     }
 
-    /** A new service with what the cluster's feature level gives it for its whole life. */
+    /** A new service with what the cluster's feature level and past give it for its whole life. */
     public static SpecChange created(ClusterState state, String id, ServiceSpec spec, Instant now) {
         return created(
-                Service.newBuilder().setId(id).setImageVolumesInside(state.featureLevel() >= FeatureLevel.V0_2_0),
+                Service.newBuilder()
+                        .setId(id)
+                        .setImageVolumesInside(state.featureLevel() >= FeatureLevel.V0_2_0)
+                        .setFromSwarm(Migrations.hasReplacedDocker(state)),
                 spec,
                 now);
     }

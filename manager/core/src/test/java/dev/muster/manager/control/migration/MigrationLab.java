@@ -23,6 +23,7 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Migrations;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -33,6 +34,10 @@ final class MigrationLab {
     final ToySwarm swarm;
     final MigrationPlans plans;
     final MigrationRequests requests;
+    final MigrationFinish finish;
+    /** The names of differences. */
+    final List<String> accepted = new ArrayList<>();
+
     private final Random random = new Random(1);
     private MigrationSteps steps;
 
@@ -47,6 +52,7 @@ final class MigrationLab {
                         : new ImageResolver.Resolved(image, List.of()),
                 random);
         requests = new MigrationRequests(cluster.transactions(), swarm, random);
+        finish = new MigrationFinish(cluster.transactions(), swarm, cluster::now, random);
         steps = steps();
     }
 
@@ -100,11 +106,12 @@ final class MigrationLab {
                 swarm.objects().build(),
                 PlanMigrationRequest.newBuilder()
                         .addAllGivenSecrets(List.of(givenSecrets))
+                        .addAllAccepted(accepted)
                         .build());
     }
 
     RunMigrationRequest.Builder agreed() {
-        var request = RunMigrationRequest.newBuilder();
+        var request = RunMigrationRequest.newBuilder().addAllAccepted(accepted);
         plan().getGroupsList().stream()
                 .filter(group -> !group.hasStep())
                 .forEach(group -> request.putPlanIds(group.getName(), group.getPlanId()));
@@ -159,7 +166,9 @@ final class MigrationLab {
     }
 
     void watch(String name) {
-        steps.watch(group(name));
+        var watch = new SwarmWatch(cluster.transactions(), swarm);
+        watch.stopWriters(group(name));
+        watch.reportOthers(group(name));
     }
 
     List<String> nodesOf(String service) {

@@ -70,7 +70,10 @@ class MigrationPlansTest {
                         .setBytes(7)
                         .setNeedsCopy(true)
                         .build());
-        assertThat(only().getNotesList()).singleElement().asString().startsWith("volume data also has files on node1");
+        assertThat(only().getNotesList())
+                .singleElement()
+                .asString()
+                .startsWith("volume data also has files on node1 (7B)");
     }
 
     static Stream<Arguments> obstaclesOfServices() {

@@ -242,9 +242,9 @@ class MigrationStepsTest {
         lab.shop();
         lab.run();
         swarm.add(inStack("wiki_web", 2), "node1", "node2");
-        assertThatThrownBy(() -> lab.requests.finish(FinishMigrationRequest.getDefaultInstance()))
+        assertThatThrownBy(() -> lab.finish.finish(FinishMigrationRequest.getDefaultInstance()))
                 .hasMessageContaining("on its way");
-        assertThat(lab.requests
+        assertThat(lab.finish
                         .finish(FinishMigrationRequest.newBuilder()
                                 .setForce(true)
                                 .setDryRun(true)
@@ -252,11 +252,11 @@ class MigrationStepsTest {
                         .getNotesList())
                 .singleElement()
                 .asString()
-                .endsWith(
+                .contains(
                         "The swarm had shop_db=1 and shop_web=2; volume data is in Docker's or Muster's directory on node2");
         lab.settle();
 
-        lab.requests.finish(FinishMigrationRequest.getDefaultInstance());
+        lab.finish.finish(FinishMigrationRequest.getDefaultInstance());
 
         assertThat(swarm.forms)
                 .isEqualTo(Map.of("shop_db", Form.REMOVED, "shop_web", Form.REMOVED, "wiki_web", Form.STORED));

@@ -8,11 +8,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.CallFrame;
 import dev.muster.api.CallStart;
+import dev.muster.api.ContainerOrder;
 import dev.muster.api.DelayClientsRequest;
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerHostRequest;
 import dev.muster.api.Endpoint;
 import dev.muster.api.HandOverRequest;
+import dev.muster.api.HostContainer;
 import dev.muster.api.MountSecretsRequest;
 import dev.muster.api.Names;
 import dev.muster.api.NodeRole;
@@ -36,16 +38,21 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.rpc.Conversation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** A swarm on the hosts of a simulation, behind their calls. Its tasks follow their services at the next {@link #tick}. */
 final class ToySwarm implements NodeChannel {
+    static final String DIGEST = "sha256:" + "d".repeat(64);
+
     private final Simulation cluster;
+    private int lastTask;
     private final SwarmSnapshot.Builder snapshot = SwarmSnapshot.newBuilder();
     final Map<String, Form> forms = new TreeMap<>();
     private final Map<String, List<String>> constraints = new TreeMap<>();
@@ -55,6 +62,16 @@ final class ToySwarm implements NodeChannel {
     final Set<String> inMuster = new TreeSet<>();
     final Set<String> delayed = new TreeSet<>();
     final Set<String> pulled = new TreeSet<>();
+    /** By service: what each of its containers is like. Their anonymous volumes have files. */
+    final Map<String, HostContainer.Builder> containers = new TreeMap<>();
+
+    /** Is added to each host's description. */
+    final DockerHost.Builder docker = DockerHost.newBuilder();
+
+    /** The files in anonymous volumes, as VOLUME@NODE with the name under which they would be kept. */
+    final Set<String> anonymous = new TreeSet<>();
+
+    final List<String> killed = new ArrayList<>();
     boolean mountsSecrets;
     int socketGroup;
     long freeBytes = 7;
@@ -89,9 +106,28 @@ final class ToySwarm implements NodeChannel {
         }
     }
 
-    private void addTask(String service, String node) {
+    /** Gives the service's running tasks an anonymous volume with files. */
+    void addAnonymous(String service, String target, String volume) {
+        container(service).putAnonymousVolumes(target, volume);
+        tasks(service)
+                .forEach(task -> anonymous.add(volume + "@" + task.getNodeId().replace("swarm-", "")));
+    }
+
+    HostContainer.Builder container(String service) {
+        return containers.computeIfAbsent(
+                service,
+                _ -> HostContainer.newBuilder()
+                        .setServiceId(service)
+                        .setName(service + ".1")
+                        .setRunning(true)
+                        .setImageId("sha256:1")
+                        .addImageDigests("db@" + DIGEST));
+    }
+
+    void addTask(String service, String node) {
         long slot = tasks(service).size() + 1L;
         snapshot.addTasksBuilder()
+                .setId("task" + ++lastTask)
                 .setServiceId(service)
                 .setSlot(slot)
                 .setNodeId("swarm-" + node)
@@ -115,6 +151,9 @@ final class ToySwarm implements NodeChannel {
                         .filter(task -> !task.getServiceId().equals(id))
                         .toList();
                 snapshot.clearTasks().addAllTasks(others);
+                Stream.ofNullable(containers.remove(id))
+                        .flatMap(container -> container.getAnonymousVolumesMap().values().stream())
+                        .forEach(volume -> anonymous.removeIf(one -> one.startsWith(volume + "@")));
             } else if (tasks(id).size() < Replicas.slots(service.getSpec())) {
                 addTask(
                         id,
@@ -160,6 +199,7 @@ final class ToySwarm implements NodeChannel {
             case "Pull" ->
                 pulled.add(PullRequest.parseFrom(request).getContainer().getImage() + "@" + node);
             case "HandOverVolumes" -> handOver(node, HandOverRequest.parseFrom(request));
+            case "OrderContainers" -> order(node, ContainerOrder.parseFrom(request));
             case "DelayClients" -> {
                 delayed.removeIf(port -> port.endsWith("@" + node));
                 DelayClientsRequest.parseFrom(request)
@@ -172,7 +212,7 @@ final class ToySwarm implements NodeChannel {
     }
 
     DockerHost inspect(String node, DockerHostRequest request) {
-        var host = DockerHost.newBuilder()
+        var host = docker.clone()
                 .setNodeId("swarm-" + node)
                 .setSocketGroup(socketGroup)
                 .setFreeBytes(freeBytes)
@@ -193,14 +233,57 @@ final class ToySwarm implements NodeChannel {
                 .filter(id -> tasks(id).stream()
                         .anyMatch(task -> task.getNodeId().equals(host.getNodeId()) && TaskStates.holds(task)))
                 .forEach(host::addActiveServices);
+        for (var id : request.getMeasure() ? host.getActiveServicesList() : List.<String>of()) {
+            Stream.ofNullable(containers.get(id)).forEach(container -> {
+                host.addContainers(container.build());
+                container
+                        .getAnonymousVolumesMap()
+                        .values()
+                        .forEach(name -> host.addVolumesBuilder()
+                                .setName(name)
+                                .setExists(true)
+                                .setHasFiles(true));
+            });
+        }
+        if (request.getContents()) {
+            host.getContentsBuilder()
+                    .setOfManager(node.equals("node1"))
+                    .addAllServices(forms.keySet().stream()
+                            .filter(id -> forms.get(id) == Form.STORED)
+                            .toList())
+                    .addAllVolumes(inDocker.stream()
+                            .filter(volume -> volume.endsWith("@" + node))
+                            .map(volume -> volume.replace("@" + node, ""))
+                            .toList());
+        }
         return host.build();
+    }
+
+    private void order(String node, ContainerOrder order) {
+        for (var task : snapshot.getTasksList()) {
+            var service = task.getServiceId();
+            if (task.getNodeId().equals("swarm-" + node)
+                    && (order.getServiceNamesList().contains(service)
+                            || order.getTaskIdsList().contains(task.getId()))) {
+                var volumes = Stream.ofNullable(containers.get(service))
+                        .flatMap(container -> container.getAnonymousVolumesMap().values().stream())
+                        .map(volume -> volume + "@" + node);
+                switch (order.getAction()) {
+                    case KEEP_VOLUMES -> volumes.filter(anonymous::remove).forEach(inDocker::add);
+                    case PUT_BACK_VOLUMES -> volumes.filter(inDocker::remove).forEach(anonymous::add);
+                    case KILL, UNRECOGNIZED -> killed.add(service + "@" + node);
+                }
+            }
+        }
     }
 
     private SwarmReport order(SwarmOrder order) {
         var report = SwarmReport.newBuilder();
         for (var entry : order.getServicesList()) {
             var form = forms.get(entry.getId());
-            if (order.getForm() != Form.ANY && form != Form.REMOVED && (form != Form.ANY || order.getOverwrite())) {
+            if (order.getForm() != Form.ANY
+                    && form != Form.REMOVED
+                    && (form != Form.ANY || order.getOverwrite() || order.getByName())) {
                 forms.put(entry.getId(), order.getForm());
                 constraints.put(entry.getId(), entry.getConstraintsList());
             }

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Migration;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -11,6 +12,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.monitoring.health.SlotHealth;
+import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.UserRole;
@@ -83,6 +85,11 @@ public record Problem(
             case SERVICE ->
                 model.health().service(problem.getId()).orElseThrow().hasGivenUp() ? problem.getName() : "";
             case MANAGERS -> model.state().managers().size() < 3 ? "managers" : "";
+            case MIGRATION ->
+                Migrations.named(model.state(), problem.getId())
+                        .filter(Migration::getSecondWriter)
+                        .map(Migration::getId)
+                        .orElse("");
             default -> "";
         };
         return new Problem(

@@ -1,0 +1,153 @@
+package dev.muster.manager.control.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.DismissProblemRequest;
+import dev.muster.api.Durations;
+import dev.muster.api.FinishMigrationRequest;
+import dev.muster.api.GetHealthRequest;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.Migration.Step;
+import dev.muster.api.NodeState;
+import dev.muster.api.StartServiceRequest;
+import dev.muster.api.SwarmOrder.Form;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The watch for second writers, and the end of a migration. */
+class AfterTheMoveTest {
+    private static final FinishMigrationRequest FINISH = FinishMigrationRequest.getDefaultInstance();
+
+    private final MigrationLab lab = new MigrationLab();
+    private final ToySwarm swarm = lab.swarm;
+
+    private void moveWithBindMount() {
+        var wiki = MigrationLab.inStack("shop_wiki", 1);
+        wiki.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setSource("/srv/wiki")
+                .setTarget("/data");
+        swarm.add(wiki, "node1");
+        assertThat(lab.plan().getGroups(0).getNotesList())
+                .anyMatch(note -> note.startsWith("shop_wiki writes to /srv/wiki"));
+        lab.moveShop();
+    }
+
+    private List<HealthProblem> problems() {
+        return lab.cluster.control().status().get(GetHealthRequest.getDefaultInstance()).getProblemsList().stream()
+                .filter(problem -> problem.getTopic() == HealthProblem.Topic.MIGRATION)
+                .toList();
+    }
+
+    @Test
+    void aSecondWriterIsKilledAndFailsTheStatusUntilItIsDismissed() {
+        moveWithBindMount();
+        lab.cluster.run(Duration.ofMinutes(2));
+        swarm.forms.put("shop_wiki", Form.ANY);
+        swarm.tick();
+
+        lab.watch("shop");
+        var seen = lab.cluster.now();
+        lab.tick();
+        lab.watch("shop");
+
+        assertThat(swarm.killed).containsOnly("shop_wiki@node1");
+        assertThat(swarm.tasks("shop_wiki")).isEmpty();
+        assertThat(problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.getSeverity()).isEqualTo(HealthProblem.Severity.FAILING);
+            assertThat(problem.getWhy()).contains("shop_wiki again, on the data in /srv/wiki");
+            assertThat(Timestamps.instant(problem.getSince())).isEqualTo(seen);
+        });
+        assertThatThrownBy(() -> lab.finish.finish(FINISH)).hasMessageContaining("--dismiss shop");
+        lab.cluster
+                .control()
+                .status()
+                .dismiss(DismissProblemRequest.newBuilder().setName("shop").build());
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void finishLeavesAStoppedServiceWhereDockerCanReachTheDataAndListsWhatStays() {
+        moveWithBindMount();
+        swarm.add(Specs.replicated("blog", 1), "node1");
+
+        var done = lab.finish.finish(FINISH);
+
+        assertThat(swarm.forms).containsEntry("shop_wiki", Form.STOPPED).containsEntry("shop_db", Form.REMOVED);
+        assertThat(done.getLeftInDockerList())
+                .containsExactly("services that have not moved: blog", "volumes with files on node1: data");
+    }
+
+    @Test
+    void finishNamesAHostThatItCouldNotCheck() {
+        lab.moveShop();
+        swarm.fails = (call, node) -> call.equals("InspectDocker") && node.equals("node3");
+
+        assertThat(lab.finish.finish(FINISH).getLeftInDockerList())
+                .anyMatch(line -> line.startsWith("whatever is on node3"));
+    }
+
+    @Test
+    void finishKeepsTheWayBackForAServiceThatDoesNotWork() {
+        lab.moveShop();
+        lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
+        lab.cluster.crash(lab.cluster.tasks("shop_db").getFirst());
+        lab.cluster.run(Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> lab.finish.finish(FINISH))
+                .hasMessageContainingAll("shop_db has 0 of 1 tasks ready", "--accept shop_db");
+        assertThat(swarm.forms.values()).containsOnly(Form.STOPPED);
+        lab.finish.finish(FINISH.toBuilder().addAccepted("shop_db").build());
+        assertThat(swarm.forms.values()).containsOnly(Form.REMOVED);
+    }
+
+    @Test
+    void aForcedFinishLeavesThePortsToDockerUntilTheServiceIsStarted() {
+        lab.shop();
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.PREPARING);
+
+        lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+
+        assertThat(lab.cluster.service("shop_web").getPortsHeld()).isTrue();
+        lab.cluster
+                .control()
+                .services()
+                .start(StartServiceRequest.newBuilder().setId("shop_web").build());
+        assertThat(lab.cluster.service("shop_web").getPortsHeld()).isFalse();
+    }
+
+    @Test
+    void aTimeoutOfZeroNeverSendsTheGroupBack() {
+        lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
+        lab.shop();
+        lab.plans.run(
+                swarm.objects().build(),
+                lab.agreed().setTimeout(Durations.of(Duration.ZERO)).build());
+        lab.until(() -> lab.group("shop").getStep() == Step.STARTING);
+
+        lab.cluster.run(Duration.ofMinutes(6));
+        lab.tick();
+
+        assertThat(lab.group("shop").getStep()).isEqualTo(Step.STARTING);
+    }
+
+    @Test
+    void aReturnThatWaitsForALostNodeHoldsUpNoOtherGroup() {
+        swarm.add(MigrationLab.withVolume(MigrationLab.inStack("wiki_db", 1), "pages"), "node1");
+        lab.moveShop();
+        lab.back(false);
+        lab.until(() -> lab.group("shop").getStep() == Step.RETURNING_VOLUMES);
+
+        lab.cluster.nodeState("node2", NodeState.NODE_DOWN);
+
+        assertThat(MigrationSteps.current(lab.cluster.state()).orElseThrow().getId())
+                .isEqualTo("wiki");
+    }
+}
