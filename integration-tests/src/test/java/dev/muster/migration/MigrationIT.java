@@ -80,13 +80,13 @@ class MigrationIT {
 
     @Test
     @Order(5)
-    void finishAfterASecondRunEmptiesTheSwarm() throws IOException {
+    void finishAfterASecondRunLeavesOnlyWhatGuardsABindMount() throws IOException {
         cluster.type(1, "muster migrate run --yes").ok();
         var containers = muster.containers();
 
         cluster.type(1, "muster migrate finish --yes").ok();
 
-        assertThat(swarm.services()).isEmpty();
+        assertThat(swarm.services()).containsExactlyInAnyOrder("shop_writer", "shop-job");
         assertThat(migrations.list()).isEmpty();
         store.requireIn(muster, swarm);
         assertThat(muster.containers()).isEqualTo(containers);
