@@ -55,7 +55,8 @@ class UntidySwarmIT {
                         .distinct())
                 .containsExactlyInAnyOrder("app_blog:files", "backup:volumes", "log-driver", "ulimits");
         assertThat(cluster.type(1, RUN).err()).contains("docker save blog:latest | muster image share --input -");
-        cluster.type(1, "docker -H unix:///var/run/docker.sock save blog:latest | muster image share --input -").ok();
+        cluster.type(1, "docker -H unix:///var/run/docker.sock save blog:latest | muster image share --input -")
+                .ok();
         assertThat(cluster.type(1, RUN).err()).contains("runs app_blog from another image");
 
         assertThat(swarm.containers()).isEqualTo(containers);

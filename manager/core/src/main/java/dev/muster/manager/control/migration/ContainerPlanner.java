@@ -17,7 +17,7 @@ record ContainerPlanner(
         MigratedService.Builder service,
         List<RunningContainer> running,
         GroupPlan.Builder plan,
-        Differences differences) {
+        PlanDifferences differences) {
     void apply() {
         anonymousVolumes();
         ownFiles();

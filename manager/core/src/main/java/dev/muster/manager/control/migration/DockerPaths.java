@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 /** Says what becomes of the mounts with which services reach into Docker: its socket, and its directory. Pure. */
 record DockerPaths(
-        TwoClusters clusters, Map<MigrationHost, DockerHost> dockers, GroupPlan.Builder plan, Differences differences) {
+        TwoClusters clusters,
+        Map<MigrationHost, DockerHost> dockers,
+        GroupPlan.Builder plan,
+        PlanDifferences differences) {
     void check(List<MigratedService> group) {
         var ids = group.stream().map(MigratedService::getSwarmId).collect(Collectors.toSet());
         var others = clusters.swarm().getServicesList().stream()

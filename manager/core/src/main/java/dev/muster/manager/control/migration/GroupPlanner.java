@@ -64,7 +64,7 @@ final class GroupPlanner {
     private final Map<MigrationHost, DockerHost> dockers;
     private final Set<String> givenSecrets;
     private final Map<String, List<RunningContainer>> containers;
-    private final Differences differences;
+    private final PlanDifferences differences;
     private final RandomGenerator random;
     private final GroupPlan.Builder plan = GroupPlan.newBuilder();
     private final Migration.Builder migration = Migration.newBuilder();
@@ -81,7 +81,7 @@ final class GroupPlanner {
         this.dockers = dockers;
         this.givenSecrets = Set.copyOf(request.getGivenSecretsList());
         this.containers = RunningContainer.byService(dockers);
-        this.differences = new Differences(Set.copyOf(request.getAcceptedList()));
+        this.differences = new PlanDifferences(Set.copyOf(request.getAcceptedList()));
         this.random = random;
         this.draft = clusters.state();
     }

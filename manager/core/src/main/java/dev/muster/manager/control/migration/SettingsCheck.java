@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Compares what a container gets from its host's Docker with what it would get from the node. Pure. */
-record SettingsCheck(ClusterState state, ServiceSpec spec, RunningContainer running, Differences differences) {
+record SettingsCheck(ClusterState state, ServiceSpec spec, RunningContainer running, PlanDifferences differences) {
     private static final String OPEN_FILES = "nofile";
     private static final Set<String> USUAL_RUNTIMES = Set.of("", "runc", "crun", "io.containerd.runc.v2");
 

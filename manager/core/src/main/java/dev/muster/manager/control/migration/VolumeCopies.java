@@ -30,7 +30,7 @@ record VolumeCopies(
         List<User> users,
         Map<MigrationHost, DockerVolume> copies,
         GroupPlan.Builder plan,
-        Differences differences) {
+        PlanDifferences differences) {
     record User(MigratedService service, Mount mount) {
         boolean writes() {
             return !mount.getReadOnly();

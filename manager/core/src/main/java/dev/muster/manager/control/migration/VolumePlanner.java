@@ -28,7 +28,7 @@ record VolumePlanner(
         Map<MigrationHost, DockerHost> dockers,
         GroupPlan.Builder plan,
         Migration.Builder migration,
-        Differences differences) {
+        PlanDifferences differences) {
     void addAll() {
         var users = new TreeMap<String, List<VolumeCopies.User>>();
         for (var service : migration.getServicesList()) {

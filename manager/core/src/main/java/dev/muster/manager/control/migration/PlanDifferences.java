@@ -9,13 +9,13 @@ import java.util.TreeSet;
 /**
  * What a group's containers would find changed after the move. Each blocks it until the user accepts its name. One thread.
  */
-final class Differences {
+final class PlanDifferences {
     private record Kind(String name, String text) {}
 
     private final Set<String> accepted;
     private final Map<Kind, Set<String>> subjects = new LinkedHashMap<>();
 
-    Differences(Set<String> accepted) {
+    PlanDifferences(Set<String> accepted) {
         this.accepted = accepted;
     }
 
