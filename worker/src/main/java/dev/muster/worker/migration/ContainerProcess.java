@@ -90,10 +90,11 @@ record ContainerProcess(long pid, Instant started) {
         while (!open.isEmpty() && found.size() < MAX_NAMES) {
             var file = open.removeFirst();
             var path = "/" + root.relativize(file);
+            if (skipped.matcher(path).matches()) {
+                continue;
+            }
             try {
-                if (skipped.matcher(path).matches()) {
-                    continue;
-                } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
                     open.addAll(entries(file));
                 } else if (test.accepts(file, path)) {
                     found.add(path);

@@ -1,7 +1,6 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Consequence.Type;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
@@ -35,7 +34,8 @@ public final class Consequences {
         for (var change : changes) {
             all.addAll(new RouteConsequences(before.routes(), after.routes(), change).list());
             if (change.removes()) {
-                all.add(change.loss(Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
+                all.add(change.loss(
+                        Consequence.Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
             }
             tasks(before, change).ifPresent(all::add);
         }
@@ -63,7 +63,7 @@ public final class Consequences {
 
     private static Optional<Consequence> tasks(ClusterState before, ServiceChange change) {
         return TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
-                .map(tasks -> change.note(Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
+                .map(tasks -> change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
     }
 
     private static String text(TaskTurnover tasks) {

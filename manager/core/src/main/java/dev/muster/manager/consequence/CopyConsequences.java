@@ -1,7 +1,6 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Consequence.Type;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Volume;
@@ -60,15 +59,17 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
     private static List<Consequence> between(ServiceChange change, String name, VolumePolicy old, VolumePolicy now) {
         var found = new ArrayList<Consequence>();
         if (!old.getSchedule().isEmpty() && now.getSchedule().isEmpty()) {
-            found.add(change.loss(Type.BACKUPS_END, name, name + " is no longer backed up"));
+            found.add(change.loss(Consequence.Type.BACKUPS_END, name, name + " is no longer backed up"));
         } else if (now.getKeepCount() > 0
                 && kept(old).entrySet().stream()
                         .anyMatch(period -> now.getKeepOrDefault(period.getKey(), 0) < period.getValue())) {
             found.add(change.loss(
-                    Type.LESS_PROTECTED, name, name + " keeps fewer backups, and the others will be deleted"));
+                    Consequence.Type.LESS_PROTECTED,
+                    name,
+                    name + " keeps fewer backups, and the others will be deleted"));
         }
         if (old.hasStandby() && !now.hasStandby()) {
-            found.add(change.loss(Type.STANDBY_ENDS, name, name + " no longer has a standby copy"));
+            found.add(change.loss(Consequence.Type.STANDBY_ENDS, name, name + " no longer has a standby copy"));
         }
         return found;
     }

@@ -1,7 +1,6 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Consequence.Type;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.VolumeLabels;
@@ -60,13 +59,13 @@ final class MountConsequences {
         var now = all.stream().filter(old::isReplacedBy).findFirst();
         if (now.isPresent() && now.get().data().equals(old.data())) {
             var text = change.name() + " may start on another node, where " + old.name() + " is empty";
-            return Optional.of(change.loss(Type.LESS_PROTECTED, old.name(), text))
+            return Optional.of(change.loss(Consequence.Type.LESS_PROTECTED, old.name(), text))
                     .filter(_ -> HomeVolumes.staysWhereItIs(old.mount()) && mayStartEmpty(now.get()));
         }
         if (old.mount().getReadOnly()) {
             var text = change.name() + " no longer reads " + old.data() + " at "
                     + old.mount().getTarget();
-            return Optional.of(change.note(Type.VOLUME_UNMOUNTED, old.name(), text))
+            return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
                     .filter(_ -> old.isVolume());
         }
         return Optional.of(otherData(change, old, now)).filter(_ -> old.isVolume() || now.isPresent());
@@ -85,7 +84,7 @@ final class MountConsequences {
         var text = change.name() + " starts " + start + " at " + old.mount().getTarget()
                 + ", and no longer sees the data in " + old.data()
                 + now.flatMap(other -> lostHome(other.name())).orElse("");
-        return change.loss(Type.OTHER_DATA, old.name(), text).toBuilder()
+        return change.loss(Consequence.Type.OTHER_DATA, old.name(), text).toBuilder()
                 .setMount(old.place())
                 .build();
     }
@@ -111,7 +110,7 @@ final class MountConsequences {
                         .filter(old::isReplacedBy)
                         .map(now -> otherData(other, old, Optional.of(now))))
                 .findFirst()
-                .or(() -> Optional.of(change.note(Type.VOLUME_UNMOUNTED, old.name(), text)));
+                .or(() -> Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text)));
     }
 
     private Stream<Consequence> empty(ServiceChange change) {
@@ -121,13 +120,13 @@ final class MountConsequences {
                 .flatMap(mounted -> Stream.ofNullable(after.volumes().get(mounted.name())))
                 .flatMap(volume -> DeletedVolumes.advice(after, volume).stream()
                         .map(advice -> change.loss(
-                                Type.EMPTY_VOLUME,
+                                Consequence.Type.EMPTY_VOLUME,
                                 volume.getName(),
                                 change.name() + " starts on an empty volume because " + volume.getName()
                                         + " was deleted. " + advice)));
         var givenUp = SlotVolumes.givenUp(before, service.getSpec(), SpecChange.revision(service))
                 .map(advice -> change.loss(
-                        Type.EMPTY_VOLUME,
+                        Consequence.Type.EMPTY_VOLUME,
                         advice.volume().getName(),
                         change.name() + " starts without the data of "
                                 + advice.volume().getName() + ", which " + advice.cause()));

@@ -1,7 +1,6 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Consequence.Type;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
 import dev.muster.api.PortConfig;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -34,7 +34,7 @@ final class PortConsequences {
     private record Range(Port first, int last, Outcome outcome) {}
 
     /** @param text follows "is" or "are" */
-    private record Outcome(Type type, boolean loss, String text) {}
+    private record Outcome(Consequence.Type type, boolean loss, String text) {}
 
     static List<Consequence> of(List<ServiceChange> changes) {
         var owners = new HashMap<Port, String>();
@@ -57,8 +57,8 @@ final class PortConsequences {
     }
 
     /** For each port of the spec, where it is open. */
-    private static Map<Port, TreeSet<String>> places(Service service) {
-        var places = new TreeMap<Port, TreeSet<String>>(Comparator.comparing(Port::protocol)
+    private static Map<Port, Set<String>> places(Service service) {
+        var places = new TreeMap<Port, Set<String>>(Comparator.comparing(Port::protocol)
                 .thenComparingInt(Port::number)
                 .thenComparingInt(Port::target));
         for (var port : service.getSpec().getEndpoint().getPortsList()) {
@@ -88,13 +88,15 @@ final class PortConsequences {
         return LetterCase.lower(protocol.name().substring(protocol.name().lastIndexOf('_') + 1));
     }
 
-    private static Optional<Outcome> outcome(TreeSet<String> old, TreeSet<String> now, Optional<String> owner) {
+    private static Optional<Outcome> outcome(Set<String> old, Set<String> now, Optional<String> owner) {
         if (now.isEmpty()) {
-            return Optional.of(owner.map(name -> new Outcome(Type.PORT_CHANGES, false, "taken over by " + name))
-                    .orElse(new Outcome(Type.PORT_CLOSES, true, "no longer published")));
+            return Optional.of(
+                    owner.map(name -> new Outcome(Consequence.Type.PORT_CHANGES, false, "taken over by " + name))
+                            .orElse(new Outcome(Consequence.Type.PORT_CLOSES, true, "no longer published")));
         }
         var text = "published on " + Words.list(List.copyOf(now)) + " instead of " + Words.list(List.copyOf(old));
-        return Optional.of(new Outcome(Type.PORT_CHANGES, true, text)).filter(_ -> !old.equals(now));
+        return Optional.of(new Outcome(Consequence.Type.PORT_CHANGES, true, text))
+                .filter(_ -> !old.equals(now));
     }
 
     private static void add(List<Range> ranges, Port port, Outcome outcome) {

@@ -1,7 +1,6 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Consequence.Type;
 import dev.muster.api.Route;
 import dev.muster.manager.state.RouteIndex;
 import dev.muster.manager.text.Words;
@@ -45,11 +44,11 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
 
     private List<Consequence> at(String address, List<Route> old, List<Route> now) {
         if (now.isEmpty()) {
-            return List.of(change.loss(Type.ROUTE_ENDS, address, address + " is no longer served"));
+            return List.of(change.loss(Consequence.Type.ROUTE_ENDS, address, address + " is no longer served"));
         }
         if (old.isEmpty()) {
             var text = address + " is routed to " + services(now) + ", for " + RouteAudience.of(now.getFirst());
-            return List.of(change.note(Type.ROUTE_BEGINS, address, text));
+            return List.of(change.note(Consequence.Type.ROUTE_BEGINS, address, text));
         }
         var found = new ArrayList<>(access(address, old.getFirst(), now.getFirst()));
         boolean fallsBack = !address(now.getFirst()).equals(address);
@@ -57,11 +56,11 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
             var text = address + " leads to " + services(now) + " instead of " + services(old);
             found.add(
                     fallsBack
-                            ? change.loss(Type.ROUTE_CHANGES, address, text)
-                            : change.note(Type.ROUTE_CHANGES, address, text));
+                            ? change.loss(Consequence.Type.ROUTE_CHANGES, address, text)
+                            : change.note(Consequence.Type.ROUTE_CHANGES, address, text));
         } else if (fallsBack) {
             var text = address + " is served by the route " + address(now.getFirst());
-            found.add(change.note(Type.ROUTE_CHANGES, address, text));
+            found.add(change.note(Consequence.Type.ROUTE_CHANGES, address, text));
         }
         return found;
     }
@@ -91,7 +90,7 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
         if (old.getTls() != Route.Tls.OFF && now.getTls() == Route.Tls.OFF) {
             found.add(opens(address, "loses HTTPS"));
         } else if (old.getTls() == Route.Tls.OFF && now.getTls() != Route.Tls.OFF) {
-            found.add(change.note(Type.ROUTE_CHANGES, address, address + " moves to HTTPS"));
+            found.add(change.note(Consequence.Type.ROUTE_CHANGES, address, address + " moves to HTTPS"));
         }
         if (!now.getRedirect().isEmpty() && !now.getRedirect().equals(old.getRedirect())) {
             found.add(narrows(address, "sends its clients to " + now.getRedirect()));
@@ -100,11 +99,11 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
     }
 
     private Consequence opens(String address, String how) {
-        return change.loss(Type.ROUTE_OPENS, address, address + " " + how);
+        return change.loss(Consequence.Type.ROUTE_OPENS, address, address + " " + how);
     }
 
     /** Some clients no longer get what they got. */
     private Consequence narrows(String address, String how) {
-        return change.loss(Type.ROUTE_CHANGES, address, address + " " + how);
+        return change.loss(Consequence.Type.ROUTE_CHANGES, address, address + " " + how);
     }
 }

@@ -87,7 +87,7 @@ public final class UnseenLosses {
                         .toList());
     }
 
-    /** @param ids see {@link #id} */
+    /** Drops those with these {@link #id}s. */
     public static void dismiss(ClusterState state, ChangeSetBuilder changes, List<String> ids) {
         if (!ids.isEmpty()) {
             store(
