@@ -52,12 +52,10 @@ final class UntidySwarm {
         echo rows $(redis-cli get rows 2>/dev/null; psql -qAt -U postgres -c 'select n from rows' 2>/dev/null)
         """;
 
-    private final TestCluster cluster;
     private final Side swarm;
     private final Path directory;
 
     UntidySwarm(TestCluster cluster) throws IOException {
-        this.cluster = cluster;
         swarm = Side.swarm(cluster);
         directory = Files.createDirectories(cluster.dir().resolve("outside/app/wiki"))
                 .getParent();

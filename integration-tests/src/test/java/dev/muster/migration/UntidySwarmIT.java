@@ -84,7 +84,8 @@ class UntidySwarmIT {
                 .isEqualTo("2");
 
         app.write(muster, 2);
-        cluster.type(1, "muster migrate back --yes").ok();
+        assertThat(cluster.type(1, "muster migrate back --yes 2>&1").ok())
+                .contains("app_forum has its data in the volume");
 
         var after = app.views(swarm);
         assertThat(changed(before, after)).containsExactly("app_blog files", "app_forum rows", "app_queue rows");
@@ -135,6 +136,10 @@ class UntidySwarmIT {
                 .containsPattern("volumes with files on node-1: .*app_shop");
         assertThat(swarm.services()).containsExactly("app_wiki");
         assertThat(swarm.type(1, "docker " + app.deployment()).err()).contains("app_wiki already exists");
+        swarm.type(1, "docker service rollback -d app_wiki").ok();
+        Eventually.within(
+                Side.SOON,
+                () -> assertThat(cluster.type(1, "muster status").out()).contains("--dismiss swarm:finished"));
 
         cluster.type(1, "muster service rm app_proxy && muster " + app.deployment() + " --detach=false")
                 .ok();

@@ -283,7 +283,7 @@ class MigrateCommandsTest {
     @Test
     void finishingSaysWhatItRemovesBeforeItAsks() {
         assertThat(daemon.run("migrate finish", "\n").out())
-                .contains("docs: removes from Docker Swarm: docs_web", "cannot be undone");
+                .contains("removed from Docker Swarm unless noted below: docs_web", "cannot be undone");
         assertThat(all(MigrationCalls.finish())).allMatch(FinishMigrationRequest::getDryRun);
         assertThat(daemon.run("migrate finish", "y\n").out()).contains("muster-docker");
         assertThat(all(MigrationCalls.finish()).getLast().getDryRun()).isFalse();

@@ -35,7 +35,7 @@ public final class MigrateCommands {
         return List.of(
                 Command.withExitCode(
                                 "plan",
-                                "[OPTIONS]",
+                                "[OPTIONS] [GROUP...]",
                                 "Show how this host's Docker Swarm would move, and change nothing",
                                 () -> withPlan(
                                         new Flags().bool("routes", "Also suggest routes that could replace Traefik")),
@@ -134,7 +134,8 @@ public final class MigrateCommands {
 
     private static int plan(Invocation invocation) {
         var plan = plan(invocation, secrets(invocation).keySet());
-        print(invocation, PlanText.of(plan, plan.getGroupsList()));
+        var chosen = MigrateRun.choose(plan, invocation.operands());
+        print(invocation, PlanText.of(plan, chosen));
         if (invocation.is("routes")) {
             invocation.print("");
             print(
@@ -143,7 +144,7 @@ public final class MigrateCommands {
                             .flatMap(group -> group.getServicesList().stream())
                             .toList()));
         }
-        return plan.getBlockersCount() > 0 || plan.getGroupsList().stream().anyMatch(PlanText::isBlocked) ? 1 : 0;
+        return plan.getBlockersCount() > 0 || chosen.stream().anyMatch(PlanText::isBlocked) ? 1 : 0;
     }
 
     private static void back(Invocation invocation) {
@@ -184,13 +185,14 @@ public final class MigrateCommands {
         }
         invocation.console().out().print(table.render());
         print(invocation, planned.getNotesList());
+        invocation.print("Muster deletes the logs of these services, and their files outside named volumes.");
         confirm(invocation, "Return these groups to Docker Swarm?");
         // Only those that the user has seen.
         List<String> names = groups.stream().map(Migration::getId).toList();
         request.clearGroups().addAllGroups(names);
         call(invocation, MigrationCalls.back(), request.setDryRun(false).build());
         if (Steps.follow(invocation, names, Migration.Step.RETURNED)) {
-            invocation.print("The services run in Docker Swarm again. Deploy them with docker from now on.");
+            invocation.print("The groups are in Docker Swarm again. Deploy them with docker from now on.");
         }
     }
 
@@ -212,7 +214,8 @@ public final class MigrateCommands {
                     invocation,
                     List.of(group.getId() + ": "
                             + (!force && group.getStep() == Migration.Step.MOVED
-                                    ? "removes from Docker Swarm: " + services
+                                    ? "stays in Muster, and is removed from Docker Swarm unless noted below: "
+                                            + services
                                     : "is only forgotten, and nothing is removed from Docker Swarm ("
                                             + Steps.words(group.getStep()) + ")")));
         }

@@ -61,7 +61,7 @@ final class MigrateRun {
         return blocked.isEmpty() ? 0 : 1;
     }
 
-    private static List<GroupPlan> choose(PlanMigrationResponse plan, List<String> names) {
+    static List<GroupPlan> choose(PlanMigrationResponse plan, List<String> names) {
         for (String name : names) {
             if (plan.getGroupsList().stream().noneMatch(group -> group.getName().equals(name))) {
                 throw new CommandFailure("there is no group " + name + ". "

@@ -2,11 +2,14 @@ package dev.muster.cli.migrate;
 
 import dev.muster.api.Durations;
 import dev.muster.api.ListMigrationsRequest;
+import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationCalls;
+import dev.muster.api.Names;
 import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.Watch;
@@ -92,11 +95,23 @@ final class Steps {
             }
             return groups.values().stream().allMatch(Steps::hasArrived);
         });
+        groups.values().stream()
+                .filter(group -> group.getStep() == Step.RETURNED)
+                .flatMap(group -> group.getServicesList().stream())
+                .forEach(service -> warnOfKeptVolumes(invocation, service));
         CommandFailure.throwIfAny(groups.values().stream()
                 .filter(group -> group.getStep() != goal || !group.getFailure().isEmpty())
                 .map(Steps::failure)
                 .toList());
         return true;
+    }
+
+    private static void warnOfKeptVolumes(Invocation invocation, MigratedService service) {
+        service.getKeptVolumesMap()
+                .forEach((target, volume) -> invocation.warn(ShownText.line(
+                        "WARNING: " + Names.of(service.getSpec()) + " has its data in the volume " + volume
+                                + ". `docker stack deploy` starts it empty, unless its file has "
+                                + SwarmMarks.stackFileLines(volume, target))));
     }
 
     /** The cluster never gives up on data that has to return, but the command does. */

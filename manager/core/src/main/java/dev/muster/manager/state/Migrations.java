@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Queries about migrations. Pure. */
 public final class Migrations {
+    /** The id of the one group that stays after `finish`, with the services that must not start in the swarm. */
+    public static final String FINISHED = "swarm:finished";
+
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
@@ -39,6 +42,13 @@ public final class Migrations {
     public static List<Migration> all(ClusterState state) {
         return state.objects(Kind.KIND_MIGRATION).values().stream()
                 .map(Migration.class::cast)
+                .toList();
+    }
+
+    /** Those that are not finished, by name. */
+    public static List<Migration> open(ClusterState state) {
+        return all(state).stream()
+                .filter(group -> !group.getId().equals(FINISHED))
                 .toList();
     }
 

@@ -14,16 +14,14 @@ public final class SwarmMarks {
 
     /** The name under which a service's anonymous volume is kept, such as {@code shop_db_data_3f2a1c}. */
     public static String keptVolume(String service, String target, String anonymousName) {
-        return prefix(service, target) + anonymousName.substring(0, ID_LENGTH);
-    }
-
-    public static boolean isKeptVolume(String service, String target, String name) {
-        var prefix = prefix(service, target);
-        return name.startsWith(prefix) && name.substring(prefix.length()).matches("[0-9a-f]{" + ID_LENGTH + "}");
-    }
-
-    private static String prefix(String service, String target) {
         var directory = target.replaceFirst("/+$", "").replaceFirst(".*/", "").replaceAll("[^\\w.-]", "");
-        return service + "_" + directory.substring(0, Math.min(directory.length(), 32)) + "_";
+        return service + "_" + directory.substring(0, Math.min(directory.length(), 32)) + "_"
+                + anonymousName.substring(0, ID_LENGTH);
+    }
+
+    /** What a stack file needs so that it keeps using such a volume. */
+    public static String stackFileLines(String volume, String target) {
+        return "`- " + volume + ":" + target + "` under the service's volumes, and `" + volume + ": {name: " + volume
+                + "}` under the file's volumes";
     }
 }

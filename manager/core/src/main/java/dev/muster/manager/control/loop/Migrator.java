@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Moves the groups of a migration, one at a time, on the leader. Also watches the swarm for those that have moved. */
 public record Migrator(MigrationSteps steps, SwarmWatch watch, Transactions transactions) implements LeaderJob {
@@ -63,8 +64,9 @@ public record Migrator(MigrationSteps steps, SwarmWatch watch, Transactions tran
                 .toList();
         var interval = WATCH_INTERVAL.plusSeconds(moved.size());
         for (var group : moved) {
-            work.add(new Work(
-                    group.getId(), WATCHES, Instant.EPOCH, interval, quietly(() -> watch.reportOthers(group))));
+            Consumer<Migration> look =
+                    group.getId().equals(Migrations.FINISHED) ? watch::endWithSwarm : watch::reportOthers;
+            work.add(new Work(group.getId(), WATCHES, Instant.EPOCH, interval, quietly(() -> look.accept(group))));
             if (!SwarmWatch.writers(group).isEmpty()) {
                 work.add(new Work(
                         new Key(group.getId(), group.getStep()),

@@ -6,7 +6,9 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Names;
 import dev.muster.api.NestedMounts;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.TreeMap;
 
 /** Gives a service the files and the program that its containers have in the swarm, or says what it cannot give. Pure. */
 record ContainerPlanner(
+        ClusterState state,
         MigratedService.Builder service,
         List<RunningContainer> running,
         GroupPlan.Builder plan,
@@ -41,15 +44,31 @@ record ContainerPlanner(
                 if (single) {
                     service.putKeptVolumes(target, volume);
                     KeptMounts.mount(container(), target, volume);
-                } else if (nested || one.hasFiles(volume)) {
+                    requireNoEarlier(target, volume);
+                } else if (!service.getAnonymousPathsList().contains(target)) {
+                    service.addAnonymousPaths(target);
                     differences.add(
                             name() + ":" + target,
                             name(),
                             "its tasks start without their files in " + target + ", which is an anonymous volume"
                                     + (nested ? ", and then write to the named volume around it" : "")
-                                    + ". The files stay in Docker, in volumes whose names begin with " + name() + "_");
+                                    + ". The files stay in Docker, in volumes whose names begin with " + name()
+                                    + "_. `back` does not return the files that they write in Muster");
                 }
             });
+        }
+    }
+
+    /** After a return, a deploy in Docker drops the mount, unless the stack file has it. */
+    private void requireNoEarlier(String target, String volume) {
+        var earlier = state.cluster().orElseThrow().getKeptVolumesOrDefault(KeptMounts.key(name(), target), volume);
+        if (!earlier.equals(volume)) {
+            differences.add(
+                    name() + ":" + target,
+                    name(),
+                    "it no longer mounts the volume " + earlier + ", which has its data of an earlier move, and would"
+                            + " move with the files that it has now. To use that data, the stack file needs "
+                            + SwarmMarks.stackFileLines(earlier, target));
         }
     }
 

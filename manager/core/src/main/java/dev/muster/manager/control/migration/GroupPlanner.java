@@ -35,6 +35,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
+import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
@@ -123,6 +124,7 @@ final class GroupPlanner {
         services.forEach(service -> requireKnownTasks(service, tasks.getOrDefault(service.getId(), List.of())));
         new VolumePlanner(dockers, plan, migration, differences).addAll();
         new DockerPaths(clusters, dockers, plan, differences).check(migration.getServicesList());
+        Migrations.live(migration.build()).forEach(this::requireHomes);
         compareSettings();
         requireOnlyServices(objects);
         differences.addTo(plan);
@@ -205,8 +207,24 @@ final class GroupPlanner {
                     "its last update has not ended, so tasks with earlier settings would get the new ones. Wait for it,"
                             + " or run `docker service rollback " + name + "`");
         }
-        new ContainerPlanner(migrated, containers.getOrDefault(service.getId(), List.of()), plan, differences).apply();
+        new ContainerPlanner(draft, migrated, containers.getOrDefault(service.getId(), List.of()), plan, differences)
+                .apply();
         return migrated.build();
+    }
+
+    private void requireHomes(MigratedService service) {
+        var constraints = Constraints.of(
+                        service.getSpec().getTask().getPlacement().getConstraintsList())
+                .all();
+        for (var task : service.getTasksList()) {
+            MigratedServices.otherHome(migration, service, task)
+                    .ifPresent(volume -> constraints.stream()
+                            .filter(constraint -> !constraint.matches(
+                                    draft.node(volume.getNodeIds(0)).orElseThrow()))
+                            .forEach(unmet -> plan.addBlockers(Names.of(service.getSpec()) + " would have to run on "
+                                    + NodeName.of(draft, volume.getNodeIds(0)) + ", with the volume " + volume.getName()
+                                    + ", but that does not meet " + unmet + ". Change the constraint in Docker")));
+        }
     }
 
     private void compareSettings() {

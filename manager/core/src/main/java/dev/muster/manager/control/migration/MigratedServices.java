@@ -5,6 +5,7 @@ import dev.muster.api.JobRuns;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
 import dev.muster.api.Migration;
+import dev.muster.api.MigrationOrBuilder;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -16,6 +17,8 @@ import dev.muster.api.Volume;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.service.KeptMounts;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.orchestrator.slot.NewTasks;
@@ -85,21 +88,31 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
                     changes.create(ended(service.build(), former));
                 } else if (placed
                         && Replicas.isReplicated(service.getSpec())
-                        && !leavesHost(migration, migrated, former)) {
+                        && otherHome(migration, migrated, former).isEmpty()) {
                     changes.create(like(service.build(), former).build());
                 }
             }
         }
         migration.getVolumesList().forEach(volume -> record(migration, volume));
+        var cluster = Lookup.cluster(state).toBuilder();
+        for (var migrated : migration.getServicesList()) {
+            migrated.getKeptVolumesMap()
+                    .forEach((target, volume) ->
+                            cluster.putKeptVolumes(KeptMounts.key(Names.of(migrated.getSpec()), target), volume));
+        }
+        if (!cluster.build().equals(Lookup.cluster(state))) {
+            changes.update(cluster.build());
+        }
     }
 
     /** A single task that has run on an old copy of a volume goes to the newest data. */
-    private static boolean leavesHost(Migration migration, MigratedService service, Task former) {
-        return SwarmGroups.isSingle(service.getSpec())
-                && migration.getVolumesList().stream()
-                        .filter(volume -> volume.getSingle()
-                                && SwarmGroups.volumes(service.getSpec()).anyMatch(volume.getName()::equals))
-                        .anyMatch(volume -> !volume.getNodeIdsList().contains(former.getNodeId()));
+    static Optional<MigratedVolume> otherHome(MigrationOrBuilder migration, MigratedService service, Task former) {
+        return migration.getVolumesList().stream()
+                .filter(volume -> volume.getSingle()
+                        && SwarmGroups.isSingle(service.getSpec())
+                        && SwarmGroups.volumes(service.getSpec()).anyMatch(volume.getName()::equals)
+                        && !volume.getNodeIdsList().contains(former.getNodeId()))
+                .findFirst();
     }
 
     private Task.Builder like(Service service, Task former) {

@@ -29,7 +29,7 @@ public record MigrationFinish(
         Transactions transactions, NodeChannel nodes, InstantSource clock, RandomGenerator random) {
     public MigrationsResponse finish(FinishMigrationRequest request) {
         var state = transactions.read();
-        var all = Migrations.all(state);
+        var all = request.getForce() ? Migrations.all(state) : Migrations.open(state);
         var moved = all.stream()
                 .filter(group -> group.getStep() == Step.MOVED && !request.getForce())
                 .toList();
@@ -66,6 +66,7 @@ public record MigrationFinish(
                     }
                     changes.delete(group);
                 }
+                SwarmWatch.continued(now, moved).ifPresent(changes::createOrUpdate);
                 return changes;
             });
         }
@@ -104,8 +105,8 @@ public record MigrationFinish(
         var guards = SwarmWatch.writers(group);
         if (!guards.isEmpty()) {
             notes.add("Docker can still reach the data of " + Words.join(guards, one -> Names.of(one.getSpec()))
-                    + ". So a stopped service of that name stays in the swarm after all, and makes a forgotten deploy there fail."
-                    + " Muster no longer watches it");
+                    + ". So each stays in the swarm, stopped, and makes a forgotten deploy there fail. Muster keeps"
+                    + " watching for a second writer until the swarm is gone");
         }
         return notes;
     }

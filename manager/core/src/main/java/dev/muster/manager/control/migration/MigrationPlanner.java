@@ -103,12 +103,12 @@ record MigrationPlanner(
 
     /** After `finish`, some services stay in the swarm to keep their names taken. */
     private List<Service> withoutFinished(PlanMigrationResponse.Builder response) {
-        var known = Migrations.all(clusters.state()).stream()
+        var known = Migrations.open(clusters.state()).stream()
                 .flatMap(migration -> migration.getServicesList().stream())
-                .map(MigratedService::getSwarmId)
+                .map(service -> Names.of(service.getSpec()))
                 .collect(Collectors.toSet());
         var finished = clusters.swarm().getServicesList().stream()
-                .filter(service -> SwarmGroups.hasMoved(service.getSpec()) && !known.contains(service.getId()))
+                .filter(service -> SwarmGroups.hasMoved(service.getSpec()) && !known.contains(Names.of(service)))
                 .toList();
         if (!finished.isEmpty()) {
             response.addNotes("left out, because a finished migration has stopped them in the swarm: "
@@ -125,7 +125,7 @@ record MigrationPlanner(
 
     private List<Migration> begun(String name, List<Service> services) {
         var ids = services.stream().map(Service::getId).collect(Collectors.toSet());
-        return Migrations.all(clusters.state()).stream()
+        return Migrations.open(clusters.state()).stream()
                 .filter(migration -> migration.getStep() != Migration.Step.RETURNED)
                 .filter(migration -> migration.getId().equals(name)
                         || migration.getServicesList().stream().anyMatch(service -> ids.contains(service.getSwarmId())))

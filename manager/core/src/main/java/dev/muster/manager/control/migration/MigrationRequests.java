@@ -12,6 +12,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -19,27 +20,30 @@ import java.util.random.RandomGenerator;
 /** Lists migrations, and sends groups back. Any thread. */
 public record MigrationRequests(Transactions transactions, NodeChannel nodes, RandomGenerator random) {
     public MigrationsResponse list() {
-        return Migrations.shown(Migrations.all(transactions.read()), List.of());
+        return Migrations.shown(Migrations.open(transactions.read()), List.of());
     }
 
     /** Also interrupts a move. */
     public MigrationsResponse back(ReturnMigrationRequest request) {
         var state = transactions.read();
         var groups = request.getGroupsCount() == 0
-                ? Migrations.all(state).stream()
+                ? Migrations.open(state).stream()
                         .filter(one -> one.getStep() != Step.RETURNED
                                 || !one.getFailure().isEmpty())
                         .toList()
                 : request.getGroupsList().stream()
                         .distinct()
                         .map(name -> Migrations.named(state, name)
+                                .filter(_ -> !name.equals(Migrations.FINISHED))
                                 .orElseThrow(() -> ControlFailure.notFound("migrated group", name)))
                         .toList();
         var notes = new ArrayList<String>();
         for (var group :
                 groups.stream().filter(one -> !StepOrder.isReturning(one)).toList()) {
             StackCheck.within(
-                    "group " + group.getId(), () -> notes.addAll(discarded(state, group, request.getDiscardChanges())));
+                    "group " + group.getId(),
+                    () -> notes.addAll(
+                            discarded(state, new WayBack(state, group).withRecreated(), request.getDiscardChanges())));
         }
         if (request.getDryRun()) {
             return Migrations.shown(groups, notes);
@@ -49,7 +53,10 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                 (now, changes) -> Migrations.shown(
                         groups.stream()
                                 .flatMap(group -> Migrations.named(now, group.getId()).stream())
-                                .map(group -> sendBack(group, request, new MigratedServices(now, changes, random)))
+                                .map(group -> sendBack(
+                                        new WayBack(now, group).withRecreated(),
+                                        request,
+                                        new MigratedServices(now, changes, random)))
                                 .toList(),
                         notes));
     }
@@ -79,9 +86,11 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
         }
         if (group.getStep() == Step.MOVED) {
             var hosts = new SwarmHosts(nodes, state, group.getHostsList());
-            hosts.order(SwarmOrder.Form.ANY, Migrations.live(group), false).forEach((service, report) -> {
+            hosts.order(SwarmOrder.Form.ANY, group.getServicesList(), false).forEach((service, report) -> {
                 var name = Names.of(service.getSpec());
-                if (report.getForm() == SwarmOrder.Form.REMOVED) {
+                if (report.getForm() == SwarmOrder.Form.REMOVED && service.getEnded()) {
+                    changes.add("service " + name + " was removed in the swarm, and would be in neither cluster");
+                } else if (report.getForm() == SwarmOrder.Form.REMOVED) {
                     throw ControlFailure.precondition(
                             "service " + name
                                     + " was removed in the swarm, so only the way by hand is left: remove the stack in Muster, copy its volumes into Docker's, and deploy it with `docker stack deploy`");
@@ -91,10 +100,17 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
             });
             new DockerCheck(hosts, way.placed()).require();
         }
+        if (group.getStarted()) {
+            group.getServicesList().stream()
+                    .filter(service -> service.getAnonymousPathsCount() > 0)
+                    .forEach(service -> changes.add("the files of " + Names.of(service.getSpec()) + " in "
+                            + Words.list(service.getAnonymousPathsList())
+                            + " are deleted, because those volumes are anonymous"));
+        }
         if (!changes.isEmpty() && !allowed) {
             throw ControlFailure.precondition(
                     String.join("; ", changes)
-                            + ". To return to the services as they were before the move, with their newest data, add --discard-changes");
+                            + ". To return to the services as they were before the move, with the newest data of their named volumes, add --discard-changes");
         }
         return changes;
     }

@@ -21,8 +21,4 @@ record RunningContainer(MigrationHost host, DockerHost docker, HostContainer con
     String hostname() {
         return host.getHostname();
     }
-
-    boolean hasFiles(String volume) {
-        return docker.getVolumesList().stream().anyMatch(one -> one.getName().equals(volume) && one.getHasFiles());
-    }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.migration;
 
+import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.Timestamps;
@@ -82,6 +83,10 @@ final class StepOrder {
                 }
                 if (migration.getPause() || step != Step.STARTING_SWARM) {
                     services.remove(migration);
+                }
+                if (step == Step.RETURNED && !isReturning(migration)) {
+                    // The swarm's tasks were never stopped.
+                    next.getServicesBuilderList().forEach(MigratedService.Builder::clearKeptVolumes);
                 }
                 if (step == Step.RETURNED && migration.getBackRequested()) {
                     services.discardRotated(migration);

@@ -1,23 +1,30 @@
 package dev.muster.manager.control.migration;
 
 import dev.muster.api.ContainerOrder;
+import dev.muster.api.DockerHostRequest;
 import dev.muster.api.MigratedService;
+import dev.muster.api.MigratedVolume;
 import dev.muster.api.Migration;
+import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
+import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Watches the swarm for services of moved groups that run there again, on the leader. Any thread. */
 public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
@@ -28,10 +35,40 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
                 .toList();
     }
 
+    /** What is still to be watched once these groups are finished; empty if that does not change. */
+    static Optional<Migration> continued(ClusterState state, List<Migration> groups) {
+        var earlier = Migrations.named(state, Migrations.FINISHED);
+        var all = Stream.concat(
+                        earlier.stream(),
+                        groups.stream().filter(one -> !writers(one).isEmpty()))
+                .toList();
+        var services = new TreeMap<String, MigratedService>();
+        var volumes = new TreeMap<String, MigratedVolume>();
+        var hosts = new TreeMap<String, MigrationHost>();
+        for (var group : all) {
+            writers(group).forEach(one -> services.put(Names.of(one.getSpec()), one));
+            group.getVolumesList().forEach(one -> volumes.put(one.getName(), one));
+            group.getHostsList().forEach(one -> hosts.put(one.getNodeId(), one));
+        }
+        return Optional.of(earlier.orElse(Migration.getDefaultInstance()).toBuilder()
+                        .setId(Migrations.FINISHED)
+                        .setStep(Migration.Step.MOVED)
+                        .clearServices()
+                        .addAllServices(services.values())
+                        .clearVolumes()
+                        .addAllVolumes(volumes.values())
+                        .clearHosts()
+                        .addAllHosts(hosts.values())
+                        .build())
+                .filter(_ -> all.size() > earlier.stream().count());
+    }
+
     /** Kills them, because an orderly stop writes more. */
     public void stopWriters(Migration group) {
         var hosts = new SwarmHosts(nodes, transactions.afterwards(), group.getHostsList());
-        var running = running(hosts, writers(group));
+        var running = running(hosts, writers(group)).stream()
+                .filter(service -> isInUse(hosts.state(), SwarmGroups.unprotected(group, service)))
+                .toList();
         if (running.isEmpty() || moved(transactions.afterwards(), group).isEmpty()) {
             return;
         }
@@ -45,6 +82,40 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
             warn(group, text + ". Muster has stopped it there", true);
         } catch (RpcFailure e) {
             warn(group, text + ". Muster could not stop it there: " + e.text(), true);
+        }
+    }
+
+    /** Who has stopped a service here may start it in the swarm by hand. */
+    private static boolean isInUse(ClusterState state, List<String> sources) {
+        return state.services().values().stream()
+                .filter(service ->
+                        state.tasksByService(service.getId()).stream().anyMatch(TaskStates::holds))
+                .flatMap(service -> service.getSpec().getTask().getContainer().getMountsList().stream())
+                .anyMatch(mount -> sources.contains(mount.getSource()));
+    }
+
+    /** Forgets the finished groups when each manager of the swarm says that it has left. */
+    public void endWithSwarm(Migration finished) {
+        var managers = finished.getHostsList().stream()
+                .filter(MigrationHost::getSwarmManager)
+                .toList();
+        var hosts = new SwarmHosts(nodes, transactions.afterwards(), managers);
+        if (!hosts.each(host -> hasLeft(hosts, host)).containsValue(false)) {
+            transactions.commit("Migrate", (state, changes) -> {
+                moved(state, finished).filter(now -> !now.getSecondWriter()).ifPresent(changes::delete);
+                return changes;
+            });
+        }
+    }
+
+    /** A node refuses the call if its own socket has taken the place of Docker's. */
+    private static boolean hasLeft(SwarmHosts hosts, MigrationHost host) {
+        try {
+            var docker =
+                    hosts.ask(host, NodeCall.INSPECT_DOCKER, DockerHostRequest.getDefaultInstance(), SwarmHosts.QUICK);
+            return docker.getNodeId().isEmpty() && docker.getProblem().isEmpty();
+        } catch (RpcFailure e) {
+            return e.code() == RpcCode.FAILED_PRECONDITION;
         }
     }
 

@@ -51,6 +51,17 @@ record WayBack(ClusterState state, Migration migration) {
         return placed.build();
     }
 
+    /** The migration with the services that were removed here and deployed again. */
+    Migration withRecreated() {
+        var group = migration.toBuilder();
+        for (var migrated : group.getServicesBuilderList()) {
+            state.serviceNamed(Names.of(migrated.getSpec()))
+                    .filter(_ -> migration.getStep() == Migration.Step.MOVED)
+                    .ifPresent(service -> migrated.setServiceId(service.getId()));
+        }
+        return group.build();
+    }
+
     /** The nodes of its tasks; if it has none, the homes of its volumes, or else the nodes that it came from. */
     private List<String> nodes(MigratedService service) {
         var homes = SwarmGroups.volumes(service.getSpec())
@@ -82,7 +93,7 @@ record WayBack(ClusterState state, Migration migration) {
                     .findFirst()
                     .ifPresent(other -> {
                         throw ControlFailure.precondition("service " + other + " uses the volume " + name
-                                + ", and the swarm does not have it. Remove it first");
+                                + ", and is not in the swarm. Remove that service first");
                     });
         }
         Stream.concat(

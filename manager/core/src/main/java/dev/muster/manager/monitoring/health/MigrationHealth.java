@@ -89,7 +89,9 @@ final class MigrationHealth {
                         group.getId(),
                         mark,
                         group.getSince(),
-                        "The migration of " + group.getId(),
+                        group.getId().equals(Migrations.FINISHED)
+                                ? "The finished migration"
+                                : "The migration of " + group.getId(),
                         text)
                 .setWhy(why.isEmpty() || why.endsWith(".") ? why : why + ".")
                 .setFix(fix)

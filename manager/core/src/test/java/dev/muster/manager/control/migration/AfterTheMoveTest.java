@@ -15,6 +15,7 @@ import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,31 @@ class AfterTheMoveTest {
         assertThat(swarm.forms).containsEntry("shop_wiki", Form.STOPPED).containsEntry("shop_db", Form.REMOVED);
         assertThat(done.getLeftInDockerList())
                 .containsExactly("services that have not moved: blog", "volumes with files on node1: data");
+    }
+
+    @Test
+    void theWatchGoesOnAfterFinishUntilTheSwarmIsGone() {
+        moveWithBindMount();
+        lab.finish.finish(FINISH);
+        swarm.forms.put("shop_wiki", Form.ANY);
+        swarm.tick();
+        var watch = new SwarmWatch(lab.cluster.transactions(), swarm);
+
+        watch.stopWriters(lab.group(Migrations.FINISHED));
+        assertThat(swarm.killed).containsOnly("shop_wiki@node1");
+        assertThat(lab.requests.list().getMigrationsList()).isEmpty();
+        lab.cluster
+                .control()
+                .status()
+                .dismiss(DismissProblemRequest.newBuilder()
+                        .setName(Migrations.FINISHED)
+                        .build());
+        watch.endWithSwarm(lab.group(Migrations.FINISHED));
+        assertThat(Migrations.all(lab.cluster.state())).hasSize(1);
+        swarm.left = true;
+        watch.endWithSwarm(lab.group(Migrations.FINISHED));
+
+        assertThat(Migrations.all(lab.cluster.state())).isEmpty();
     }
 
     @Test

@@ -13,10 +13,13 @@ import dev.muster.api.GroupPlan;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
+import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.api.Ulimit;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.Services;
 import dev.muster.manager.simulation.Specs;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +36,7 @@ class DifferencesTest {
 
     private final MigrationLab lab = new MigrationLab();
     private final ToySwarm swarm = lab.swarm;
+    private final Services services = lab.cluster.control().services();
 
     @BeforeEach
     void shop() {
@@ -200,6 +204,17 @@ class DifferencesTest {
                 .isEqualTo("db@" + ToySwarm.DIGEST);
 
         assertThat(deploy(file)).containsExactly("data", KEPT);
+        lab.cluster.node(
+                "node2",
+                node -> node.setDescription(node.getDescription().toBuilder().addVolumes(KEPT)));
+        lab.cluster
+                .control()
+                .services()
+                .remove(RemoveServiceRequest.newBuilder().setId("shop_db").build());
+        lab.cluster.settle();
+        assertThat(deploy(file)).containsExactly("data", KEPT);
+        assertThatThrownBy(() -> deploy(withMount(file.clone(), "shop_" + KEPT)))
+                .hasMessageContaining("{name: " + KEPT + "}");
         file.getTaskBuilder()
                 .getContainerBuilder()
                 .addMountsBuilder()
@@ -210,6 +225,29 @@ class DifferencesTest {
         lab.settle();
 
         assertThat(swarm.inDocker).contains(KEPT + "@node2");
+    }
+
+    private static ServiceSpec.Builder withMount(ServiceSpec.Builder spec, String volume) {
+        KeptMounts.mount(spec.getTaskBuilder().getContainerBuilder(), "/state", volume);
+        return spec;
+    }
+
+    @Test
+    void aReturnThatDeletesAnonymousVolumesNeedsConsent() {
+        swarm.addAnonymous("shop_web", "/up", "shop_web_up_abc123");
+        lab.accepted.addAll(List.of("shop_web:/up", "shop_web:image"));
+        lab.run();
+        lab.settle();
+
+        assertThatThrownBy(() -> lab.back(false)).hasMessageContaining("the files of shop_web in /up are deleted");
+    }
+
+    @Test
+    void aChosenCopyMustBeOnAHostWhereItsServiceMayRun() {
+        Specs.constrained(swarm.objects().getServicesBuilder(0).getSpecBuilder(), "node.hostname==node2");
+        lab.accepted.add("data@node1");
+
+        assertThatThrownBy(lab::run).hasMessageContaining("shop_db would have to run on node1");
     }
 
     /** Returns the sources of the database's mounts. */
@@ -326,11 +364,8 @@ class DifferencesTest {
     }
 
     private void create(String name) {
-        lab.cluster
-                .control()
-                .services()
-                .create(CreateServiceRequest.newBuilder()
-                        .setSpec(Specs.replicated(name, 0))
-                        .build());
+        services.create(CreateServiceRequest.newBuilder()
+                .setSpec(Specs.replicated(name, 0))
+                .build());
     }
 }

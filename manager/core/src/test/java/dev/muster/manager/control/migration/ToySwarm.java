@@ -72,6 +72,7 @@ final class ToySwarm implements NodeChannel {
     final Set<String> anonymous = new TreeSet<>();
 
     final List<String> killed = new ArrayList<>();
+    boolean left;
     boolean mountsSecrets;
     int socketGroup;
     long freeBytes = 7;
@@ -213,7 +214,7 @@ final class ToySwarm implements NodeChannel {
 
     DockerHost inspect(String node, DockerHostRequest request) {
         var host = docker.clone()
-                .setNodeId("swarm-" + node)
+                .setNodeId(left ? "" : "swarm-" + node)
                 .setSocketGroup(socketGroup)
                 .setFreeBytes(freeBytes)
                 .addAllMissingImages(request.getImagesList());
