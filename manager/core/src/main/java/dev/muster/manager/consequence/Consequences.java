@@ -3,7 +3,9 @@ package dev.muster.manager.consequence;
 import dev.muster.api.Consequence;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
+import dev.muster.api.Stopped;
 import dev.muster.api.TaskTurnover;
+import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
@@ -13,12 +15,18 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The one list of what a change does. It reads only the services that differ, and what they name. Pure. */
 public final class Consequences {
     private static final Comparator<Consequence> LOSSES_FIRST =
             Comparator.comparing((Consequence one) -> !one.getLoss()).thenComparing(Consequence::getType);
+
+    /** The same change of several services, such as {@link #ofStop}. */
+    public interface OfServices {
+        List<Consequence> of(ClusterState state, List<Service> services);
+    }
 
     private Consequences() {}
 
@@ -32,7 +40,7 @@ public final class Consequences {
         all.addAll(new CopyConsequences(before, after, changes).list());
         all.addAll(PortConsequences.of(changes));
         for (var change : changes) {
-            all.addAll(new RouteConsequences(before.routes(), after.routes(), change).list());
+            all.addAll(new RouteConsequences(before.routes(), after, change).list());
             if (change.removes()) {
                 all.add(change.loss(
                         Consequence.Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
@@ -52,8 +60,39 @@ public final class Consequences {
 
     /** What it would mean to remove these services together. */
     public static List<Consequence> ofRemoval(ClusterState state, List<Service> services) {
+        return ofEach(state, services, Consequences::removed);
+    }
+
+    public static List<Consequence> ofStop(ClusterState state, List<Service> services) {
+        return ofEach(
+                state,
+                services,
+                service -> service.toBuilder()
+                        .setStopped(Stopped.getDefaultInstance())
+                        .build());
+    }
+
+    public static List<Consequence> ofStart(ClusterState state, List<Service> services) {
+        return ofEach(
+                state, services, service -> service.toBuilder().clearStopped().build());
+    }
+
+    /** Also for new content of a secret or config that they use. */
+    public static List<Consequence> ofRestart(ClusterState state, List<Service> services) {
         var changes = new ChangeSetBuilder(Instant.EPOCH, "");
-        services.forEach(service -> changes.update(removed(service)));
+        for (var service : services) {
+            var spec = service.getSpec().toBuilder();
+            spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
+            var change = SpecChange.requested(service, List::of, spec.build(), changes.at());
+            change.revision().ifPresent(changes::create);
+            changes.update(change.service());
+        }
+        return of(state, changes);
+    }
+
+    private static List<Consequence> ofEach(ClusterState state, List<Service> services, UnaryOperator<Service> change) {
+        var changes = new ChangeSetBuilder(Instant.EPOCH, "");
+        services.stream().map(change).forEach(changes::update);
         return of(state, changes);
     }
 

@@ -1,8 +1,12 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
+import dev.muster.api.ImageReference;
+import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.Timestamps;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
@@ -11,6 +15,7 @@ import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StackDeploys;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +53,8 @@ final class MountConsequences {
             for (var old : Mounted.by(change.before())) {
                 (change.removes() ? removed(change, old) : updated(change, old, now)).ifPresent(found::add);
             }
+            scaledAway(change, now).forEach(found::add);
+            renamedInTwoChanges(change).forEach(found::add);
             if (!change.removes() && !change.after().hasStopped()) {
                 empty(change).forEach(found::add);
             }
@@ -68,7 +75,8 @@ final class MountConsequences {
             return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
                     .filter(_ -> old.isVolume());
         }
-        return Optional.of(otherData(change, old, now)).filter(_ -> old.isVolume() || now.isPresent());
+        return Optional.of(otherData(change, old, now))
+                .filter(_ -> old.isVolume() || old.holdsData() || now.isPresent());
     }
 
     private static boolean mayStartEmpty(Mounted mounted) {
@@ -84,9 +92,74 @@ final class MountConsequences {
         var text = change.name() + " starts " + start + " at " + old.mount().getTarget()
                 + ", and no longer sees the data in " + old.data()
                 + now.flatMap(other -> lostHome(other.name())).orElse("");
+        return otherData(change, old, text);
+    }
+
+    private static Consequence otherData(ServiceChange change, Mounted old, String text) {
         return change.loss(Consequence.Type.OTHER_DATA, old.name(), text).toBuilder()
                 .setMount(old.place())
+                .setUnmanaged(old.isUnmanaged())
                 .build();
+    }
+
+    private static Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {
+        return now.stream()
+                .filter(mounted -> mounted.isVolume()
+                        && mounted.mount().getSource().contains(".Task.Slot")
+                        && Replicas.isReplicated(change.after().getSpec())
+                        && mounted.slot() > Replicas.of(change.after().getSpec())
+                        && !change.creates()
+                        && mounted.slot() <= Replicas.of(change.before().getSpec()))
+                .map(mounted -> unused(change, mounted));
+    }
+
+    private static Consequence unused(ServiceChange change, Mounted old) {
+        var text = old.name() + " keeps its data, but is no longer used by " + change.name();
+        return change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text);
+    }
+
+    /** Docker's client creates and removes in separate calls, in either order. */
+    private Stream<Consequence> renamedInTwoChanges(ServiceChange change) {
+        if (change.creates() && !takenOver.isEmpty()) {
+            return before.services().values().stream()
+                    .filter(Service::getPendingDelete)
+                    .flatMap(old -> leftBehind(old, change.after()));
+        }
+        if (!change.removes() || Mounted.by(change.before()).isEmpty()) {
+            return Stream.empty();
+        }
+        var since = Timestamps.instant(change.before().getMeta().getCreatedAt());
+        return before.services().values().stream()
+                .filter(other ->
+                        Timestamps.instant(other.getMeta().getCreatedAt()).isAfter(since))
+                .flatMap(other -> after.service(other.getId()).stream())
+                .filter(other -> !other.getPendingDelete())
+                .flatMap(other -> leftBehind(change.before(), other));
+    }
+
+    /** A newer service of the same stack and image, with other data at the same place, may be the old one renamed. */
+    private Stream<Consequence> leftBehind(Service old, Service next) {
+        if (!StackDeploys.stackOf(old).equals(StackDeploys.stackOf(next))
+                || !program(old).equals(program(next))) {
+            return Stream.empty();
+        }
+        var mounts = Mounted.by(next);
+        return Mounted.by(old).stream()
+                .filter(data -> data.holdsData()
+                        && mounts.stream().anyMatch(data::isReplacedBy)
+                        && mounts.stream().map(Mounted::name).noneMatch(data.name()::equals)
+                        && after.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).values().stream()
+                                .allMatch(Service::getPendingDelete))
+                .map(data -> otherData(
+                        new ServiceChange(next.getId(), old, next),
+                        data,
+                        data.data() + " is left behind: " + Names.of(old) + " is removed, and " + Names.of(next)
+                                + " has other data at " + data.mount().getTarget()));
+    }
+
+    private static Optional<String> program(Service service) {
+        return ImageReference.find(service.getSpec().getTask().getContainer().getImage())
+                .map(ImageReference::familiarName);
     }
 
     private Optional<String> lostHome(String name) {
@@ -102,7 +175,6 @@ final class MountConsequences {
         if (!old.isVolume() || takenOver.contains(old.name())) {
             return Optional.empty();
         }
-        var text = old.name() + " keeps its data, but is no longer used by " + change.name();
         return created.stream()
                 .filter(other -> !old.mount().getReadOnly()
                         && StackDeploys.stackOf(other.after()).equals(StackDeploys.stackOf(change.before())))
@@ -110,7 +182,7 @@ final class MountConsequences {
                         .filter(old::isReplacedBy)
                         .map(now -> otherData(other, old, Optional.of(now))))
                 .findFirst()
-                .or(() -> Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text)));
+                .or(() -> Optional.of(unused(change, old)));
     }
 
     private Stream<Consequence> empty(ServiceChange change) {

@@ -8,6 +8,7 @@ import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -20,6 +21,10 @@ record Mounted(String name, long slot, Mount mount) {
     private static final int MAX_SLOTS = 100;
 
     private static final Set<Mount.Type> WITH_DATA = Set.of(Mount.Type.VOLUME, Mount.Type.CLUSTER, Mount.Type.BIND);
+
+    /** Paths of the host in which no program keeps its data. */
+    private static final Pattern OF_THE_SYSTEM =
+            Pattern.compile("/(proc|sys|dev|run|var/run|etc/localtime|etc/timezone)(/.*)?|.*[.]sock(et)?");
 
     /** A mount appears once, unless its name has placeholders. */
     static List<Mounted> by(Service service) {
@@ -50,6 +55,21 @@ record Mounted(String name, long slot, Mount mount) {
 
     boolean isVolume() {
         return mount.getType() != Mount.Type.BIND;
+    }
+
+    /** Whether the service can keep data there. */
+    boolean holdsData() {
+        return !mount.getReadOnly()
+                && !OF_THE_SYSTEM.matcher(name).matches()
+                && !mount.getVolume()
+                        .getDriver()
+                        .getOptionsOrDefault("type", "")
+                        .equals("tmpfs");
+    }
+
+    /** Whether it is data in a host directory or on a share. */
+    boolean isUnmanaged() {
+        return holdsData() && mount.getType() != Mount.Type.CLUSTER && !HomeVolumes.isLocal(mount);
     }
 
     /** Whether the other is at the same place of the same slot's container. */

@@ -1,7 +1,10 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
+import dev.muster.api.Replicas;
 import dev.muster.api.Route;
+import dev.muster.api.Service;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.RouteIndex;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
@@ -11,10 +14,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Who gains or loses access at the addresses of one service's routes. Other services may serve them too. Pure. */
-record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange change) {
+/**
+ * Who gains or loses access at the addresses of one service's routes. Other services may serve them too. Pure.
+ *
+ * @param state after the change
+ */
+record RouteConsequences(RouteIndex before, ClusterState state, ServiceChange change) {
 
     List<Consequence> list() {
+        var after = state.routes();
         var addresses = new TreeMap<String, Route>();
         Stream.concat(before.ofService(change.id()).stream(), after.ofService(change.id()).stream())
                 .forEach(route -> addresses.put(address(route), route));
@@ -51,6 +59,15 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
             return List.of(change.note(Consequence.Type.ROUTE_BEGINS, address, text));
         }
         var found = new ArrayList<>(access(address, old.getFirst(), now.getFirst()));
+        if (now.getFirst().getRedirect().isEmpty()
+                && wantsTasks(change.before())
+                && !wantsTasks(change.after())
+                && now.stream()
+                        .noneMatch(route -> state.serviceNamed(route.getServiceName())
+                                .filter(RouteConsequences::wantsTasks)
+                                .isPresent())) {
+            found.add(narrows(address, "has no task left to answer its requests"));
+        }
         boolean fallsBack = !address(now.getFirst()).equals(address);
         if (!services(old).equals(services(now))) {
             var text = address + " leads to " + services(now) + " instead of " + services(old);
@@ -63,6 +80,11 @@ record RouteConsequences(RouteIndex before, RouteIndex after, ServiceChange chan
             found.add(change.note(Consequence.Type.ROUTE_CHANGES, address, text));
         }
         return found;
+    }
+
+    private static boolean wantsTasks(Service service) {
+        var spec = service.getSpec();
+        return !service.hasStopped() && (!Replicas.isReplicated(spec) || Replicas.of(spec) > 0);
     }
 
     private static String services(List<Route> routes) {

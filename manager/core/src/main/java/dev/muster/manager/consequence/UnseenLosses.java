@@ -119,7 +119,7 @@ public final class UnseenLosses {
             case STANDBY_ENDS ->
                 hasData(state, name) && !CopyConsequences.inForce(state, name).hasStandby();
             case OTHER_DATA ->
-                hasData(state, name)
+                (loss.getUnmanaged() || hasData(state, name))
                         && state.serviceNamed(loss.getService()).isPresent()
                         && !mounts(state, loss, mounted -> mounted.place().equals(loss.getMount()));
             case EMPTY_VOLUME -> mounts(state, loss, _ -> true);

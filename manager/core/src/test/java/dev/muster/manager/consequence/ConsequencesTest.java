@@ -98,7 +98,8 @@ class ConsequencesTest {
             type: VOLUME source: 'a' target: '/d' | type: VOLUME source: 'a' target: '/d' volume { subpath: 'x' } | ! db starts on another volume (a/x) at /d, and no longer sees the data in a
             type: VOLUME source: 'a' target: '/d' | type: VOLUME source: 'a' target: '/d' volume { labels { key: 'muster.start-empty' value: 'true' } } | ! db may start on another node, where a is empty
             source: '/srv/a' target: '/d'         | source: '/srv/b' target: '/d'          | ! db starts on another directory (/srv/b) at /d, and no longer sees the data in /srv/a
-            source: '/srv/a' target: '/d'         | ""                                     | ""
+            source: '/srv/a' target: '/d'         | ""                                     | ! db starts without a volume at /d, and no longer sees the data in /srv/a
+            source: '/run/a' target: '/d'         | ""                                     | ""
             type: VOLUME source: 'a' target: '/d' read_only: true | ""                     | db no longer reads a at /d
             """)
     void mounts(String before, String after, String expected) {
@@ -128,7 +129,8 @@ class ConsequencesTest {
         var mount = "type: VOLUME source: 'data-{{.Task.Slot}}' target: '/d' ";
         var before = List.of(mounting("db", 2, mount + BACKUP));
 
-        assertThat(said(before, List.of(mounting("db", 1, mount + BACKUP)))).isEmpty();
+        assertThat(said(before, List.of(mounting("db", 1, mount + BACKUP))))
+                .isEqualTo("data-2 keeps its data, but is no longer used by db");
         assertThat(said(before, List.of(mounting("db", 2, mount))))
                 .isEqualTo("! data-1 is no longer backed up; ! data-2 is no longer backed up");
     }

@@ -11,6 +11,7 @@ import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.Mount;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
@@ -208,5 +209,71 @@ class UnseenLossesTest {
         control.services().remove(RemoveServiceRequest.newBuilder().setId("db").build());
 
         assertThat(warnings()).hasSize(UnseenLosses.MAX_LOSSES).allMatch(text -> text.startsWith("more"));
+    }
+
+    private static ServiceSpec.Builder databaseOn(Mount.Builder mount) {
+        var spec = database("data", BACKUP);
+        spec.getTaskBuilder().getContainerBuilder().addMounts(mount.setTarget("/more"));
+        return spec;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/srv/db", "/runs", "share"})
+    void dataInAHostDirectoryOrOnAShareLeavesAWarningToo(String source) {
+        var mount = Mount.newBuilder().setSource(source);
+        if (!source.startsWith("/")) {
+            mount.setType(Mount.Type.VOLUME)
+                    .getVolumeBuilder()
+                    .getDriverBuilder()
+                    .setName("local")
+                    .putAllOptions(Map.of("type", "nfs", "o", "addr=192.0.2.1", "device", ":/db"));
+        }
+        update(databaseOn(mount), true);
+
+        update(databaseOn(mount.clone().setSource(source + "2")), false);
+        assertThat(warnings()).singleElement().asString().startsWith(source + " is no longer used by db.");
+        update(databaseOn(mount), true);
+        assertThat(warnings()).isEmpty();
+
+        update(database("data", BACKUP), false);
+        assertThat(warnings()).hasSize(1);
+        control.status()
+                .dismiss(DismissProblemRequest.newBuilder().setName(source).build());
+        assertThat(warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/srv/app.sock", "/var/run/app", "/proc", "/dev/shm", "/read-only"})
+    void otherHostPathsLeaveNone(String source) {
+        var mount = Mount.newBuilder().setSource(source).setReadOnly(source.equals("/read-only"));
+        update(databaseOn(mount), true);
+
+        update(databaseOn(mount.setSource("/srv/other")), false);
+
+        assertThat(warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRenameInTwoCallsSaysThatTheVolumeIsLeftWithoutBackups(boolean removesFirst) {
+        var renamed = database("new", Map.of());
+        renamed.getAnnotationsBuilder().setName("postgres");
+        List<Runnable> calls = List.of(
+                () -> control.services()
+                        .create(CreateServiceRequest.newBuilder()
+                                .setSpec(renamed)
+                                .build()),
+                () -> control.services()
+                        .remove(RemoveServiceRequest.newBuilder().setId("db").build()));
+        storage.run(Duration.ofMinutes(1));
+
+        (removesFirst ? calls.reversed() : calls).forEach(Runnable::run);
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(warnings())
+                .hasSize(2)
+                .anyMatch(text -> text.startsWith("data is no longer backed up."))
+                .anyMatch(text ->
+                        text.contains("data is left behind: db is removed, and postgres has other data at /data"));
     }
 }

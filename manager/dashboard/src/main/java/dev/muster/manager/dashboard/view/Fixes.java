@@ -64,7 +64,8 @@ record Fixes(PageModel model, HealthProblem problem) {
             case BACKUP -> backup(Objects.requireNonNull(model.state().volumes().get(id)));
             case STANDBY ->
                 standby(Objects.requireNonNull(model.state().volumes().get(id)));
-            case LOSS -> List.of(Fix.link("See the volume", Problem.link(problem)));
+            case LOSS ->
+                Problem.isHostPath(problem) ? List.of() : List.of(Fix.link("See the volume", Problem.link(problem)));
             case SENT_STATE -> List.of(new Fix("Send it now", "/settings", "back-up-state", UserRole.ADMIN), TARGET);
             case PRUNING -> List.of(TARGET);
             case SHARED_IMAGE -> List.of(Fix.link("See the image", Problem.link(problem)));

@@ -142,6 +142,10 @@ public record Problem(
         };
     }
 
+    static boolean isHostPath(HealthProblem problem) {
+        return problem.getName().startsWith("/");
+    }
+
     static String link(HealthProblem problem) {
         return switch (problem.getTopic()) {
             case SUBNET -> "/networks";
@@ -151,7 +155,8 @@ public record Problem(
             case NETWORK -> "/nodes";
             case ROUTE -> "/routes?q=" + problem.getId();
             case DEPLOY, STACK -> "/stacks/" + problem.getId();
-            case VOLUME, BACKUP, STANDBY, LOSS -> "/volumes/" + Query.encoded(problem.getName());
+            case VOLUME, BACKUP, STANDBY, LOSS ->
+                isHostPath(problem) ? "/health" : "/volumes/" + Query.encoded(problem.getName());
             case SHARED_IMAGE -> "/images?q=" + Words.shortDigests(problem.getId());
             case SENT_STATE, PRUNING -> "/settings#backups";
             case HEARTBEAT -> "/settings#heartbeat-url";
