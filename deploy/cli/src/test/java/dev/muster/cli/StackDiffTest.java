@@ -110,11 +110,14 @@ class StackDiffTest {
               tasks { replaced: "s_web.1" replaced_total: 1 update { parallelism: 1 } }
             }
             actions { action: CREATE kind: KIND_NETWORK name: "s_net" }
+            consequences { type: TASKS object: "s_web" service: "s_web" text: "s_web: 1 task restarts" }
+            consequences { type: TASKS object: "other" service: "other" text: "other: 1 task restarts" }
             """);
         String lines = """
             {"Action":"update","Kind":"service","Name":"s_web",\\
             "Changes":[{"Field":"environment.A","Before":"1","After":null,"Hidden":false}],\\
-            "Tasks":{"Restarted":1,"Started":0,"Stopped":0,"WaitFor":[],"PreStart":false,"Canaries":0,"Order":["s_web.1"],"Parallelism":1,"Delay":"0s","StartFirst":false}}
+            "Tasks":{"Restarted":1,"Started":0,"Stopped":0,"WaitFor":[],"PreStart":false,"Canaries":0,"Order":["s_web.1"],"Parallelism":1,"Delay":"0s","StartFirst":false},\\
+            "Consequences":[{"Type":"tasks","Object":"s_web","Loss":false,"Text":"s_web: 1 task restarts"}]}
             {"Action":"create","Kind":"network","Name":"s_net","Changes":[]}
             """.replace("\\\n", "");
         assertThat(daemon.run("stack diff --format json -c - s", FILE)).isEqualTo(new Run(1, lines, ""));

@@ -128,7 +128,7 @@ final class StackChanges {
         return tasks == 1 ? "1 task " + verb + "s" : tasks + " tasks " + verb;
     }
 
-    static Map<String, Object> json(StackAction action) {
+    static Map<String, Object> json(StackAction action, List<Consequence> consequences) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("Action", LetterCase.lower(action.getAction().name()));
         object.put("Kind", StackDeploy.kind(action));
@@ -138,7 +138,22 @@ final class StackChanges {
                 action.getChangesList().stream().map(StackChanges::json).toList());
         if (action.getKind() == Kind.KIND_SERVICE) {
             object.put("Tasks", json(action.getTasks()));
+            object.put(
+                    "Consequences",
+                    consequences.stream()
+                            .filter(one -> one.getService().equals(action.getName()))
+                            .map(StackChanges::json)
+                            .toList());
         }
+        return object;
+    }
+
+    private static Map<String, Object> json(Consequence consequence) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("Type", LetterCase.lower(consequence.getType().name()));
+        object.put("Object", consequence.getObject());
+        object.put("Loss", consequence.getLoss());
+        object.put("Text", consequence.getText());
         return object;
     }
 

@@ -47,8 +47,8 @@ final class StackDiff {
             StackChanges.text(response.getConsequencesList(), changes).forEach(invocation::print);
         } else {
             ConsequenceLines.warn(invocation, response.getConsequencesList());
-
-            changes.stream().map(StackChanges::json).map(Json::compact).forEach(invocation::print);
+            changes.forEach(change ->
+                    invocation.print(Json.compact(StackChanges.json(change, response.getConsequencesList()))));
         }
         response.getWarningsList().forEach(invocation::warn);
         return !changes.isEmpty();
