@@ -53,6 +53,10 @@ public final class ImagePins {
         return new ImagePins(recent.around(resolver, reuses));
     }
 
+    public GoneDigests goneDigests() {
+        return new GoneDigests(resolver);
+    }
+
     /** If the image's tag is looked up even when a request asks not to: the note that says so. */
     public Optional<String> forcedLookup(ServiceSpec spec) {
         return signed.rule(image(spec))

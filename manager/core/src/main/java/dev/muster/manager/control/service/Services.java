@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.GeneratedNames;
@@ -26,6 +27,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
@@ -186,7 +188,6 @@ public final class Services {
     }
 
     public UpdateServiceResponse update(UpdateServiceRequest request) {
-
         var change = prepare(request);
         var written = change.write();
         return updated(written)
@@ -218,6 +219,14 @@ public final class Services {
             Dependents.update(state, changes, service, resolved, clock.instant());
             return put(state, changes, changed(state, service, resolved, clock.instant()));
         });
+    }
+
+    /** What a change of all these services would mean. Changes nothing. */
+    public List<Consequence> consequences(List<String> ids, Consequences.OfServices change) {
+        var state = transactions.read();
+        return change.of(
+                state,
+                ids.stream().distinct().map(id -> Lookup.service(state, id)).toList());
     }
 
     public ReachingServices reaching() {
@@ -276,7 +285,8 @@ public final class Services {
     private PreparedChange prepareRollback(UpdateServiceRequest request) {
         var read = transactions.read();
         var target = rolledBack(read, request).service().getSpec();
-        var warnings = new ArrayList<>(ServiceRollback.of(read, request).warnings(target));
+        var warnings = new ArrayList<>(pins.goneDigests().warnings(read, List.of(target)));
+        warnings.addAll(ServiceRollback.of(read, request).warnings(target));
         pins.sharedNote(target).ifPresent(warnings::add);
         return new PreparedChange(
                 transactions,

@@ -154,7 +154,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
     }
 
     /** What to deploy. Refuses if a part of it is gone. */
-    private StackSpec spec() {
+    StackSpec spec() {
         var spec = target.getSpec().toBuilder().clearServices();
         target.getSpec().getServicesList().stream()
                 .filter(service -> !leaves(service.getAnnotations().getName()))

@@ -24,6 +24,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.EncryptedContents;
+import dev.muster.manager.control.service.GoneDigests;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ServiceAdvice;
 import dev.muster.manager.control.service.StoppedServices;
@@ -45,12 +46,14 @@ import java.util.stream.Stream;
 public final class Stacks {
     private final Transactions transactions;
     private final StackImages images;
+    private final GoneDigests goneDigests;
     private final InstantSource clock;
     private final RandomGenerator random;
 
     public Stacks(Transactions transactions, ImagePins pins, InstantSource clock, RandomGenerator random) {
         this.transactions = transactions;
         this.images = new StackImages(pins);
+        this.goneDigests = pins.goneDigests();
         this.clock = clock;
         this.random = random;
     }
@@ -259,16 +262,26 @@ public final class Stacks {
 
     public RollBackStackResponse rollBack(RollBackStackRequest request) {
         StackCheck.namespace(request.getName());
+        var before = transactions.read();
+        // Who names a plan has seen its warnings.
+        var gone = request.getPlanId().isEmpty()
+                ? goneDigests.warnings(
+                        before,
+                        StackRollback.to(before, request.getName(), request.getTo())
+                                .spec()
+                                .getServicesList())
+                : List.<String>of();
         Writer.Decision<RollBackStackResponse> decision = (state, changes) ->
                 StackRollback.to(state, request.getName(), request.getTo()).decide(changes, request, random);
         var report = new ChangeReport(request.getShowsConsequences());
         var reporting = transactions.reportingTo(report);
         var response = request.getDryRun()
-                ? reporting.dryRun(transactions.read(), this::scratch, decision)
+                ? reporting.dryRun(before, this::scratch, decision)
                 : reporting.commit("RollbackStack", decision);
         var plan = ApplyStackResponse.newBuilder()
                 .addAllConsequences(report.consequences())
-                .addAllWarnings(report.warnings());
+                .addAllWarnings(report.warnings())
+                .addAllWarnings(gone);
         return response.toBuilder().setPlan(plan.mergeFrom(response.getPlan())).build();
     }
 

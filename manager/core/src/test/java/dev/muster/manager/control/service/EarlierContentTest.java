@@ -28,6 +28,7 @@ import dev.muster.manager.state.Touched;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -264,5 +265,38 @@ class EarlierContentTest {
         rollBackStack(true);
         assertThat(content()).isEqualTo("new");
         assertThat(web().getSpec().getTask().getContainer().getEnvList()).isEmpty();
+    }
+
+    @Test
+    void bothKindsOfRollbackSayThatTheRegistryHasLostTheDigest() {
+        var old = "app@sha256:" + "a".repeat(64);
+        deploy(spec("s_web", old));
+        deploy(spec("s_web", "app@sha256:" + "b".repeat(64)));
+        assertThat(control.services().prepare(back(1).build()).plan().warnings())
+                .isEmpty();
+
+        fixture.registry.put(old, new ImageResolver.Missing("not found"));
+
+        var gone = "image " + old + " is gone from its registry, so s_web can start only on nodes that still have it";
+        assertThat(control.services().prepare(back(1).build()).plan().warnings())
+                .containsExactly(gone);
+        assertThat(rollBackStack(false)).contains(gone);
+        assertThat(web().getSpec().getTask().getContainer().getImage()).isEqualTo(old);
+        assertThat(rollBackStack(false)).doesNotContain(gone);
+    }
+
+    @Test
+    void aRollbackDoesWithoutARegistryThatNeverAnswers() {
+        var silent = new GoneDigests((_, _) -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return new ImageResolver.Missing("too late");
+        });
+
+        assertThat(silent.warnings(
+                        fixture.state(),
+                        List.of(spec("s_web", "app@sha256:" + "a".repeat(64)).build())))
+                .isEmpty();
     }
 }
