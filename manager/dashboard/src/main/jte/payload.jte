@@ -90,6 +90,7 @@
         button = view.restarts().isEmpty() ? "Replace" : "Replace and restart",
         fields = view.fields(),
         content = @`
+          @template.consequences(effects = view.effects())
           <p>
             @if(view.users().isNone())
               No service uses it, so nothing restarts.

@@ -3,3 +3,4 @@
 <label class="check" data-if-zero hidden>
   <input type="checkbox" name="stop" value="1" required disabled> Yes, stop all of its tasks
 </label>
+<div data-consequences="/do/plan-scale" aria-live="polite"></div>

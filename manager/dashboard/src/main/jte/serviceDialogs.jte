@@ -21,7 +21,10 @@
   command = "muster service stop " + name,
   button = "Stop",
   fields = view.fields(),
-  content = @`<p>Its tasks are removed, with their logs. Its settings, replicas and volumes stay.</p>`)
+  content = @`
+    @template.consequences(effects = view.stop())
+    <p>Its tasks are removed, with their logs. Its settings, replicas and volumes stay.</p>
+  `)
 @template.dialog(
   id = "start",
   path = "/do/start",
@@ -30,6 +33,7 @@
   button = "Start",
   fields = view.fields(),
   content = @`
+    @template.consequences(effects = view.start())
     <p>It gets new tasks, with the settings that it has now.</p>
     @if(view.canary().isPresent())
       <p>Its new version is being tested: only the canaries get it, and the other tasks get the previous version.</p>

@@ -120,6 +120,7 @@
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
+        <div data-consequences="/do/plan-restart-services" aria-live="polite"></div>
       `)
     @template.dialog(
       id = "stop-marked",
@@ -130,6 +131,7 @@
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
+        <div data-consequences="/do/plan-stop-services" aria-live="polite"></div>
         <p>Their tasks are removed, with their logs. Their settings, replicas and volumes stay.</p>
       `)
     @template.dialog(
@@ -141,6 +143,7 @@
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
+        <div data-consequences="/do/plan-start-services" aria-live="polite"></div>
       `)
     @template.dialog(
       id = "remove-marked",
@@ -151,7 +154,8 @@
       content = @`
         <input type="hidden" name="services">
         <p data-text="marked"></p>
-        <p>Their routes, published ports, backups and standby copies end. Their volumes stay.</p>
+        <div data-consequences="/do/plan-remove-services" aria-live="polite"></div>
+        <p>Their volumes stay.</p>
         <label>Type <b data-text="count"></b> <input name="name" autocomplete="off" required></label>
       `)
   @endif

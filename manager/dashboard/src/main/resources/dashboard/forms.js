@@ -51,9 +51,31 @@ function confirmZero(form) {
   question.toggleAttribute('hidden', box.disabled);
 }
 
+/** Counts the requests for consequences, so that those of earlier fields are never shown. */
+let asked = 0;
+
+/**
+ * Lists what the form would do with its present fields. The field `shown` tells the manager that the list was there.
+ * @param {HTMLFormElement} form
+ * @param {HTMLInputElement} changed
+ */
+async function showConsequences(form, changed) {
+  const place = form.querySelector('[data-consequences]');
+  if (!(place instanceof HTMLElement) || !changed.matches('[type=hidden], [type=number]')) return;
+  const request = ++asked;
+  place.replaceChildren();
+  if (form.querySelector('[type=number]:invalid')) return;
+  const { html, refusal } = await askPlan(place.dataset.consequences || '', await values(form));
+  if (request !== asked) return;
+  if (refusal) showMessage(place, refusal);
+  else place.innerHTML = html + '<input type="hidden" name="shown" value="1">';
+}
+
 document.addEventListener('input', event => {
-  const form = /** @type {Element} */ (event.target).closest('form');
+  const field = /** @type {HTMLInputElement} */ (event.target);
+  const form = field.closest('form');
   if (!form) return;
+  showConsequences(form, field);
   confirmZero(form);
   updateCommand(form);
 });

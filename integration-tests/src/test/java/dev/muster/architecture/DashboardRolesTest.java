@@ -23,8 +23,9 @@ class DashboardRolesTest {
         viewer /services/{name...}/tasks /services/{name...}/logs /services/{name...}/releases
         responder scale restart restart-services rollback pause resume stop start stop-services start-services
         responder run-job rebalance plan-restart plan-rollback dismiss
+        responder plan-scale plan-restart-services plan-stop-services plan-start-services
         deployer image plan-change change promote-service
-        operator plan-service create-service reveal remove-service remove-services
+        operator plan-service create-service reveal remove-service remove-services plan-remove-services
 
         operator POST:/terminal/{task} GET:/terminal/{task}
 

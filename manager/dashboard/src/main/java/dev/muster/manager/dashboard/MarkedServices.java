@@ -7,11 +7,13 @@ import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,19 @@ record MarkedServices(Calls calls) {
                 .add("stop-services", forEach(ControlCalls.stopService().rule()), MarkedServices::stop)
                 .add("start-services", forEach(ControlCalls.startService().rule()), MarkedServices::start)
                 .add("remove-services", forEach(ControlCalls.removeService().rule()), MarkedServices::remove);
+        addPlan(actions, "restart", ControlCalls.updateService().rule(), Consequences::ofRestart);
+        addPlan(actions, "stop", ControlCalls.stopService().rule(), Consequences::ofStop);
+        addPlan(actions, "start", ControlCalls.startService().rule(), Consequences::ofStart);
+        addPlan(actions, "remove", ControlCalls.removeService().rule(), Consequences::ofRemoval);
+    }
+
+    private static void addPlan(Actions actions, String verb, Rule rule, Consequences.OfServices change) {
+        actions.of(calls -> calls, "services")
+                .add(
+                        "plan-" + verb + "-services",
+                        forEach(rule).recording(Recorded.NOTHING),
+                        (calls, form) -> ServiceActions.list(calls.preview(
+                                Marked.of(form).stream().map(Marked::id).toList(), change)));
     }
 
     private static Rule forEach(Rule rule) {
@@ -86,13 +101,14 @@ record MarkedServices(Calls calls) {
     private Done remove(Form form) {
         int marked = Marked.of(form).size();
         form.requireConfirmation(marked + (marked == 1 ? " service" : " services"));
+        boolean shown = form.has("shown");
         var losses = new ArrayList<String>();
         var done = each(form, " removed.", (one, _) -> {
-            var request = RemoveServiceRequest.newBuilder().setId(one.id());
+            var request = RemoveServiceRequest.newBuilder().setId(one.id()).setShowsConsequences(shown);
             var all = calls.call(ControlCalls.removeService(), request.build()).getConsequencesList();
             losses.addAll(ConsequenceLists.lossTexts(ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, all)));
         });
-        return done.withWarnings(losses);
+        return shown ? done : done.withWarnings(losses);
     }
 
     private Done each(Form form, String done, BiConsumer<Marked, Service> action) {

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import static dev.muster.manager.dashboard.view.UsedBy.name;
 
 import dev.muster.api.AuditSubject;
+import dev.muster.api.Consequence;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.JobRuns;
@@ -26,13 +27,17 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
+import dev.muster.manager.dashboard.form.Effect;
+import dev.muster.manager.dashboard.page.JteconsequencesGenerated;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.UpdateView;
 import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import java.util.List;
 
 /** Actions on a service. One request. */
 record ServiceActions(Calls calls) {
@@ -40,6 +45,10 @@ record ServiceActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(ServiceActions::new, "id")
+                .add(
+                        "plan-scale",
+                        ControlCalls.updateService().rule().recording(Recorded.NOTHING),
+                        ServiceActions::planScale)
                 .add("scale", ControlCalls.updateService().rule(), ServiceActions::scale)
                 .add("stop", ControlCalls.stopService().rule(), ServiceActions::stop)
                 .add("start", ControlCalls.startService().rule(), ServiceActions::start)
@@ -78,6 +87,21 @@ record ServiceActions(Calls calls) {
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         return spec.build();
+    }
+
+    /** The list for a dialog that is already open. */
+    static Html list(List<Consequence> consequences) {
+        return new Html(Pages.write(out -> JteconsequencesGenerated.render(out, null, Effect.withTasks(consequences))));
+    }
+
+    private Html planScale(Form form) {
+        Service service = service(form);
+        var request = UpdateServiceRequest.newBuilder()
+                .setId(service.getId())
+                .setVersion(service.getMeta().getVersion())
+                .setSpec(service.getSpec());
+        request.getSpecBuilder().getReplicatedBuilder().setReplicas(form.number("replicas"));
+        return list(calls.preview(request.build()).consequences());
     }
 
     private Done scale(Form form) {

@@ -3,11 +3,19 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.ByteString;
+import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
+import dev.muster.api.RemoveConfigRequest;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
+import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ConsequenceDialogsTest {
@@ -35,11 +43,15 @@ class ConsequenceDialogsTest {
         return fields;
     }
 
-    @Test
-    void theStackEditorAndTheDialogsSayThatWhatFormsHaveAddedIsLost() {
+    @BeforeEach
+    void ingress() {
         var ingress = CreateNetworkRequest.newBuilder();
         ingress.getSpecBuilder().setIngress(true).getAnnotationsBuilder().setName("ingress");
         cluster.control.networks().create(ingress.build());
+    }
+
+    @Test
+    void theStackEditorAndTheDialogsSayThatWhatFormsHaveAddedIsLost() {
         var file = new HashMap<>(Map.of(
                 "stack",
                 "shop",
@@ -72,5 +84,85 @@ class ConsequenceDialogsTest {
         var service = cluster.state().serviceNamed("shop_app").orElseThrow();
         assertThat(post("plan-rollback", FormFields.with(ServiceView.fields(service), "revision", "1")))
                 .contains(losses[0]);
+    }
+
+    private void deploy(String file) {
+        var fields = Map.of("stack", "shop", "file", file);
+        String previewed = post("preview", fields).replaceFirst("(?s).*name=\"previewed\" value=\"([^\"]+)\".*", "$1");
+        post("deploy", FormFields.with(fields, "previewed", previewed));
+    }
+
+    private Service app() {
+        return cluster.state().serviceNamed("shop_app").orElseThrow();
+    }
+
+    @Test
+    void scalingStoppingAndRemovingListTheirConsequencesFirst() {
+        deploy("""
+            services:
+              app:
+                image: app
+                volumes: ['data:/data']
+                deploy: {replicas: 2, labels: {muster.route: app.example.com}}
+            volumes: {data: {name: 'data{{.Task.Slot}}'}}
+            """);
+        var before = app();
+        var marked = Map.of("services", before.getId() + ":1");
+        String idle = "app.example.com has no task left to answer its requests.";
+
+        assertThat(post("plan-scale", Map.of("id", before.getId(), "replicas", "1")))
+                .contains("data2 keeps its data, but is no longer used by shop_app.")
+                .doesNotContain("data1", idle);
+        assertThat(post("plan-scale", Map.of("id", before.getId(), "replicas", "0")))
+                .containsSubsequence(idle, "data1", "data2");
+        assertThat(post("plan-stop-services", marked)).contains(idle);
+        assertThat(get("/view/services/shop_app")).contains(idle);
+        assertThat(post("plan-remove-services", marked))
+                .containsSubsequence("app.example.com is no longer served.", "data1 keeps its data");
+        assertThat(app()).isEqualTo(before);
+    }
+
+    private void deployWithConfig() {
+        var config = CreateConfigRequest.newBuilder();
+        config.getSpecBuilder()
+                .setData(ByteString.copyFromUtf8("old"))
+                .getAnnotationsBuilder()
+                .setName("c");
+        cluster.control.configs().create(config.build());
+        deploy("{services: {app: {image: app, configs: [c]}}, configs: {c: {external: true}}}");
+    }
+
+    @Test
+    void theDialogOfAConfigSaysWhichTasksRestart() {
+        deployWithConfig();
+        var task = Task.newBuilder()
+                .setId("t1")
+                .setServiceId(app().getId())
+                .setRevision(app().getRevision())
+                .setSlot(1)
+                .setDesiredState(TaskState.TASK_RUNNING);
+        cluster.log.propose(
+                new ChangeSetBuilder(cluster.now, "test").create(task.build()).build());
+
+        assertThat(get("/view/configs/c")).contains("shop_app: 1 task restarts.");
+    }
+
+    @Test
+    void aStackWhoseConfigIsGoneRollsBackWithTodaysContent() {
+        deployWithConfig();
+        var old = cluster.state().configNamed("c").orElseThrow();
+        cluster.now = cluster.now.plusSeconds(60);
+        post("replace-config", FormFields.with(FormFields.of(old.getId(), old.getMeta()), "data", "new"));
+        deploy("{services: {app: {image: other}}}");
+        cluster.control
+                .configs()
+                .remove(RemoveConfigRequest.newBuilder().setId("c@1").build());
+
+        String dialog = post("plan-stack-rollback", Map.of("stack", "shop", "to", "1"));
+
+        assertThat(dialog).contains("Roll back with today", "--current-content", "that shop_app had");
+        assertThat(post("roll-back-stack", RenderedForm.fields(dialog))).contains("shop rolls back to deploy 1.");
+        assertThat(app().getSpec().getTask().getContainer().getConfigs(0).getConfigId())
+                .isEqualTo(cluster.state().configNamed("c").orElseThrow().getId());
     }
 }

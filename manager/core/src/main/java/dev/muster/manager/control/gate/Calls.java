@@ -5,6 +5,7 @@ import dev.muster.api.AddressCalls;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ClusterVolumeCalls;
+import dev.muster.api.Consequence;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
@@ -31,6 +32,7 @@ import dev.muster.api.TrustCalls;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.follow.Following;
@@ -230,6 +232,12 @@ public record Calls(Control control, HttpCaller caller) {
         return control.previews()
                 .prepare(ResponderUpdate.allowed(caller, control, request))
                 .plan();
+    }
+
+    /** What a change of all these services would mean, which their pages show to every reader. */
+    public List<Consequence> preview(List<String> services, Consequences.OfServices change) {
+        check(ControlCalls.getService());
+        return control.services().consequences(services, change);
     }
 
     public void logs(ServiceLogsRequest request, Responses<ServiceLogsResponse> responses) throws IOException {

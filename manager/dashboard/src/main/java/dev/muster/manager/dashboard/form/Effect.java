@@ -22,9 +22,11 @@ public record Effect(String text, boolean warns) {
 
     /** The managers' list in its order, without the tasks: each plan says more about those. */
     public static List<Effect> of(List<Consequence> consequences) {
-        return ConsequenceLists.without(Consequence.Type.TASKS, consequences).stream()
-                .map(Effect::of)
-                .toList();
+        return withTasks(ConsequenceLists.without(Consequence.Type.TASKS, consequences));
+    }
+
+    public static List<Effect> withTasks(List<Consequence> consequences) {
+        return consequences.stream().map(Effect::of).toList();
     }
 
     /** The same for a dialog whose title says that the services are removed. */

@@ -5,6 +5,8 @@ import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.host.SizeText;
+import dev.muster.manager.consequence.Consequences;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.dashboard.view.FormFields;
@@ -38,6 +40,7 @@ public record PayloadView(
         Map<String, String> fields,
         UsedBy users,
         List<String> restarts,
+        List<Effect> effects,
         String text,
         boolean cut,
         List<LineDifference.Line> difference,
@@ -60,6 +63,7 @@ public record PayloadView(
         List<Payload> earlier = payload.earlier(state);
         UsedBy users = payload.users(state);
         String text = text(payload.data());
+        List<Service> followers = followers(state, payload, earlier);
         return new PayloadView(
                 new Summary(
                         users.isNone() ? Mark.OFF : Mark.OK,
@@ -74,7 +78,8 @@ public record PayloadView(
                 payload.name(),
                 FormFields.of(payload.id(), payload.meta()),
                 users,
-                restarts(state, payload, earlier),
+                followers.stream().map(UsedBy::name).sorted().toList(),
+                Effect.withTasks(Consequences.ofRestart(state, followers)),
                 text,
                 payload.data().size() > MAX_BYTES,
                 earlier.isEmpty() || text.isEmpty()
@@ -107,13 +112,11 @@ public record PayloadView(
     }
 
     /** The services that refer to it by name, and therefore move to the newest version. */
-    private static List<String> restarts(ClusterState state, Payload payload, List<Payload> earlier) {
+    private static List<Service> followers(ClusterState state, Payload payload, List<Payload> earlier) {
         return Stream.concat(Stream.of(payload), earlier.stream())
                 .flatMap(version -> state.servicesUsing(version.key()).values().stream()
                         .filter(service -> !service.getPendingDelete() && follows(service, version)))
-                .map(UsedBy::name)
                 .distinct()
-                .sorted()
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -47,7 +48,9 @@ public record ServiceHead(
         Optional<CanaryView> canary,
         Automation automation,
         ServiceMenu menu,
-        List<Effect> removal) {
+        List<Effect> removal,
+        List<Effect> stop,
+        List<Effect> start) {
     private static final int MAX_ADDRESSES = 2;
 
     /** A route or a published port. Its link is empty if a browser cannot open it. */
@@ -86,7 +89,9 @@ public record ServiceHead(
                 canary,
                 automation,
                 ServiceMenu.of(service, health, update, automation),
-                Effect.ofRemoval(model.state(), List.of(service)));
+                Effect.ofRemoval(model.state(), List.of(service)),
+                Effect.withTasks(Consequences.ofStop(model.state(), List.of(service))),
+                Effect.withTasks(Consequences.ofStart(model.state(), List.of(service))));
     }
 
     private static String counts(Service service, ServiceHealth health) {
