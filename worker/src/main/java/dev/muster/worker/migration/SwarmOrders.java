@@ -71,7 +71,9 @@ record SwarmOrders(DockerEngine docker) {
         var returned = returned(stored, entry);
         var form = form(stored, returned, spec);
         boolean keepsChanges = form == Form.ANY && order.getByName();
-        if (order.getForm() == Form.ANY || (form == Form.ANY && !order.getOverwrite() && !keepsChanges)) {
+        // With the mark, it would stay stopped and outside its stack.
+        boolean overwrites = order.getOverwrite() || spec.path("Labels").has(SwarmMarks.MOVED);
+        if (order.getForm() == Form.ANY || (form == Form.ANY && !overwrites && !keepsChanges)) {
             return form;
         }
         var path = "/services/" + service.path("ID").asText();

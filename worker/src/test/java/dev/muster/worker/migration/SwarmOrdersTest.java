@@ -103,6 +103,9 @@ class SwarmOrdersTest {
 
         assertThat(spec().path("Labels")).hasToString("{\"dev.muster.moved\":\"shop\"}");
         assertThat(spec().at("/TaskTemplate/Placement/Constraints/1").asText()).isEqualTo(SwarmMarks.NOWHERE);
+        spec().withObject("/Mode/Replicated").put("Replicas", 5);
+        order(Form.STORED, false);
+        assertThat(spec()).hasToString(stored);
     }
 
     @Test

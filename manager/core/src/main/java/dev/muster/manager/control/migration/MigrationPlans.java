@@ -41,6 +41,9 @@ import java.util.stream.Stream;
 /** Plans the move of a swarm with what its hosts and registries say, and begins it. Any thread. */
 public record MigrationPlans(
         Transactions transactions, NodeChannel nodes, ImageResolver images, RandomGenerator random) {
+    /** A host reads each of its containers. */
+    private static final Duration INSPECTION = Duration.ofMinutes(2);
+
     /**
      * The plan on a host that is in no cluster.
      *
@@ -102,7 +105,7 @@ public record MigrationPlans(
         var inspection = MigrationPlanner.inspection(clusters.swarm());
         var dockers = hosts.each(host -> {
             try {
-                return hosts.ask(host, NodeCall.INSPECT_DOCKER, inspection, SwarmHosts.QUICK);
+                return hosts.ask(host, NodeCall.INSPECT_DOCKER, inspection, INSPECTION);
             } catch (RpcFailure e) {
                 return DockerHost.newBuilder().setProblem(e.text()).build();
             }

@@ -94,7 +94,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                     throw ControlFailure.precondition(
                             "service " + name
                                     + " was removed in the swarm, so only the way by hand is left: remove the stack in Muster, copy its volumes into Docker's, and deploy it with `docker stack deploy`");
-                } else if (report.getForm() == SwarmOrder.Form.ANY) {
+                } else if (report.getForm() == SwarmOrder.Form.ANY && !service.getEnded()) {
                     changes.add("service " + name + " was changed in the swarm");
                 }
             });

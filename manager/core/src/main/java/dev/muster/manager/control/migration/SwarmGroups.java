@@ -1,5 +1,6 @@
 package dev.muster.manager.control.migration;
 
+import java.util.regex.Pattern;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
 import dev.muster.api.MigrationOrBuilder;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 
 /** Finds the services of a swarm that have to move together. Pure. */
 final class SwarmGroups {
+    private static final Pattern OF_SYSTEM =
+            Pattern.compile("/+((dev|proc|sys|run|var/run)(/.*)?|etc/(localtime|timezone)|.*[.]sock)");
+
     private SwarmGroups() {}
 
     /** The groups, each named after its largest stack. Services are connected by stacks, networks and volumes. */
@@ -103,7 +107,7 @@ final class SwarmGroups {
                         .map(name -> mounted.contains(name)
                                 || (mount.getType() == Mount.Type.VOLUME && !HomeVolumes.isLocal(mount)))
                         .orElse(mount.getType() == Mount.Type.BIND
-                                && !DockerDirectory.isSocket(mount)
+                                && !OF_SYSTEM.matcher(mount.getSource()).matches()
                                 && !DockerDirectory.isIn(mount.getSource(), DockerDirectory.PATH)))
                 .map(Mount::getSource)
                 .toList();

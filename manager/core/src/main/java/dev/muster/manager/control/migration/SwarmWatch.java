@@ -67,6 +67,7 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
     public void stopWriters(Migration group) {
         var hosts = new SwarmHosts(nodes, transactions.afterwards(), group.getHostsList());
         var running = running(hosts, writers(group)).stream()
+                .filter(service -> !movesAgain(hosts.state(), group, service))
                 .filter(service -> isInUse(hosts.state(), SwarmGroups.unprotected(group, service)))
                 .toList();
         if (running.isEmpty() || moved(transactions.afterwards(), group).isEmpty()) {
@@ -83,6 +84,14 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
         } catch (RpcFailure e) {
             warn(group, text + ". Muster could not stop it there: " + e.text(), true);
         }
+    }
+
+    /** A later migration of the same name watches it itself. */
+    private static boolean movesAgain(ClusterState state, Migration group, MigratedService service) {
+        return Migrations.open(state).stream()
+                .filter(other -> group.getId().equals(Migrations.FINISHED))
+                .flatMap(other -> other.getServicesList().stream())
+                .anyMatch(other -> Names.of(other.getSpec()).equals(Names.of(service.getSpec())));
     }
 
     /** Who has stopped a service here may start it in the swarm by hand. */
