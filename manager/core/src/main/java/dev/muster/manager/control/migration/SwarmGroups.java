@@ -1,6 +1,5 @@
 package dev.muster.manager.control.migration;
 
-import java.util.regex.Pattern;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
 import dev.muster.api.MigrationOrBuilder;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the services of a swarm that have to move together. Pure. */
