@@ -4,11 +4,11 @@ import dev.muster.api.Mount;
 import dev.muster.api.NestedMounts;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.container.MountRules;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -21,10 +21,6 @@ record Mounted(String name, long slot, Mount mount) {
     private static final int MAX_SLOTS = 100;
 
     private static final Set<Mount.Type> WITH_DATA = Set.of(Mount.Type.VOLUME, Mount.Type.CLUSTER, Mount.Type.BIND);
-
-    /** Paths of the host in which no program keeps its data. */
-    private static final Pattern OF_THE_SYSTEM =
-            Pattern.compile("/(proc|sys|dev|run|var/run|etc/localtime|etc/timezone)(/.*)?|.*[.]sock(et)?");
 
     /** A mount appears once, unless its name has placeholders. */
     static List<Mounted> by(Service service) {
@@ -60,7 +56,7 @@ record Mounted(String name, long slot, Mount mount) {
     /** Whether the service can keep data there. */
     boolean holdsData() {
         return !mount.getReadOnly()
-                && !OF_THE_SYSTEM.matcher(name).matches()
+                && !MountRules.isOfSystem(name)
                 && !mount.getVolume()
                         .getDriver()
                         .getOptionsOrDefault("type", "")

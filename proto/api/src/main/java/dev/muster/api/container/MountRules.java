@@ -184,4 +184,9 @@ public final class MountRules {
             return false;
         }
     }
+
+    /** Whether it is a path of the host in which no program keeps its data. */
+    public static boolean isOfSystem(String source) {
+        return source.matches("/+(proc|sys|dev|run|var/run|etc/localtime|etc/timezone)(/.*)?|/.*[.]sock(et)?");
+    }
 }

@@ -94,6 +94,10 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
             }
         }
         migration.getVolumesList().forEach(volume -> record(migration, volume));
+    }
+
+    /** From now on, the swarm's stack files lack these volumes. */
+    void rememberKeptVolumes(Migration migration) {
         var cluster = Lookup.cluster(state).toBuilder();
         for (var migrated : migration.getServicesList()) {
             migrated.getKeptVolumesMap()

@@ -4,11 +4,9 @@ import dev.muster.api.ContainerOrder;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
-import dev.muster.api.MigrationHost;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.MountSecretsRequest;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
@@ -22,14 +20,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Ends a migration: removes the swarm's services of the groups that have moved, and forgets all groups. Any thread. */
 public record MigrationFinish(
         Transactions transactions, NodeChannel nodes, InstantSource clock, RandomGenerator random) {
     public MigrationsResponse finish(FinishMigrationRequest request) {
         var state = transactions.read();
-        var all = request.getForce() ? Migrations.all(state) : Migrations.open(state);
+        var all =
+                request.getForce() && Migrations.open(state).isEmpty() ? Migrations.all(state) : Migrations.open(state);
         var moved = all.stream()
                 .filter(group -> group.getStep() == Step.MOVED && !request.getForce())
                 .toList();
@@ -39,9 +37,15 @@ public record MigrationFinish(
                 requireSettled(group);
             }
             if (Migrations.isUnderWay(group)) {
-                notes.add(leftBehind(group));
+                notes.addAll(new BrokenSwitch(new SwarmHosts(nodes, state, group.getHostsList()), group).advice());
             } else if (!group.getWarning().isEmpty()) {
                 notes.add(group.getWarning());
+            }
+            if (request.getForce()
+                    && group.getStep() == Step.MOVED
+                    && !SwarmWatch.writers(group).isEmpty()) {
+                notes.add("Muster stops watching for a second writer of "
+                        + Words.join(SwarmWatch.writers(group), one -> Names.of(one.getSpec())));
             }
         }
         moved.forEach(group -> notes.addAll(notes(state, group, request.getAcceptedList())));
@@ -127,24 +131,5 @@ public record MigrationFinish(
             throw new ControlFailure(
                     e.code(), e.text() + ". Repeat the command, with --force if the swarm is gone for good");
         }
-    }
-
-    /** What a user needs to start the group by hand. */
-    private static String leftBehind(Migration group) {
-        var services = Migrations.live(group).stream()
-                .map(service -> Names.of(service.getSpec())
-                        + (Replicas.isGlobal(service.getSpec()) ? " (global)" : "=" + Replicas.of(service.getSpec())))
-                .toList();
-        var volumes = group.getVolumesList().stream()
-                .map(volume -> "; volume " + volume.getName() + " is in Docker's or Muster's directory on "
-                        + Words.join(
-                                group.getHostsList().stream()
-                                        .filter(host -> volume.getNodeIdsList().contains(host.getNodeId()))
-                                        .toList(),
-                                MigrationHost::getHostname));
-        return "group " + group.getId()
-                + " is left in the middle of its switch, and may run in neither cluster. The swarm had "
-                + Words.list(services) + volumes.collect(Collectors.joining())
-                + ". Start a service with `muster service start`, or in Docker with `docker service rollback` if it is stopped there";
     }
 }

@@ -330,6 +330,9 @@ public final class MigrationSteps {
     public void cleanUp(Migration step) {
         var state = transactions.afterwards();
         var hosts = new SwarmHosts(nodes, state, step.getHostsList());
+        if (Migrations.named(state, step.getId()).isEmpty()) {
+            delay.only(List.of(), hosts, clock.instant());
+        }
         var reader = mounted;
         mounted = Optional.empty();
         reader.ifPresent(new MigratedSecrets(transactions, hosts, step, random)::unmount);

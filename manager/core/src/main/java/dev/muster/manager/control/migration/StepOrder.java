@@ -75,6 +75,7 @@ final class StepOrder {
                 services.start(migration);
                 next.setStarted(true);
             }
+            case MOVING_VOLUMES -> services.rememberKeptVolumes(migration);
             case DRAINING_SWARM -> services.holdPorts(migration, false);
             case DRAINING -> services.holdPorts(migration, true);
             case STOPPING, RETURNING_VOLUMES, STARTING_SWARM, RETURNED -> {
@@ -92,7 +93,7 @@ final class StepOrder {
                     services.discardRotated(migration);
                 }
             }
-            case QUEUED, COPYING, PREPARING, STOPPING_SWARM, MOVING_VOLUMES, MOVED, PREPARING_RETURN, UNRECOGNIZED -> {}
+            case QUEUED, COPYING, PREPARING, STOPPING_SWARM, MOVED, PREPARING_RETURN, UNRECOGNIZED -> {}
         }
         if (!migration.getSecondWriter()) {
             next.clearWarning();

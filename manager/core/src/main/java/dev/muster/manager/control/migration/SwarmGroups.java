@@ -1,8 +1,5 @@
 package dev.muster.manager.control.migration;
 
-import dev.muster.api.MigratedService;
-import dev.muster.api.MigratedVolume;
-import dev.muster.api.MigrationOrBuilder;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachmentConfig;
@@ -10,10 +7,9 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.request.StackCheck;
-import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.control.service.SwarmMounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,17 +17,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the services of a swarm that have to move together. Pure. */
 final class SwarmGroups {
-    private static final Pattern OF_SYSTEM =
-            Pattern.compile("/+((dev|proc|sys|run|var/run)(/.*)?|etc/(localtime|timezone)|.*[.]sock)");
-
     private SwarmGroups() {}
 
     /** The groups, each named after its largest stack. Services are connected by stacks, networks and volumes. */
@@ -85,32 +76,8 @@ final class SwarmGroups {
 
     /** The names of the volumes that outlive a task. */
     static Stream<String> volumes(ServiceSpec spec) {
-        return spec.getTask().getContainer().getMountsList().stream().flatMap(mount -> volume(mount).stream());
-    }
-
-    /** The volume that it mounts, by its name or by its path. */
-    static Optional<String> volume(Mount mount) {
-        return mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty()
-                ? Optional.of(mount.getSource())
-                : DockerDirectory.volume(mount);
-    }
-
-    /** What it writes to that no rename takes away from Docker: directories of hosts, and volumes that are mounted. */
-    static List<String> unprotected(MigrationOrBuilder group, MigratedService service) {
-        var mounted = group.getVolumesList().stream()
-                .filter(MigratedVolume::getMounted)
-                .map(MigratedVolume::getName)
-                .toList();
-        return service.getSpec().getTask().getContainer().getMountsList().stream()
-                .filter(mount -> !mount.getReadOnly())
-                .filter(mount -> volume(mount)
-                        .map(name -> mounted.contains(name)
-                                || (mount.getType() == Mount.Type.VOLUME && !HomeVolumes.isLocal(mount)))
-                        .orElse(mount.getType() == Mount.Type.BIND
-                                && !OF_SYSTEM.matcher(mount.getSource()).matches()
-                                && !DockerDirectory.isIn(mount.getSource(), DockerDirectory.PATH)))
-                .map(Mount::getSource)
-                .toList();
+        return spec.getTask().getContainer().getMountsList().stream()
+                .flatMap(mount -> SwarmMounts.volume(mount).stream());
     }
 
     /** Whether its tasks may keep data on their hosts. */

@@ -13,6 +13,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.SwarmMounts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
@@ -31,7 +32,7 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
     /** The services that would be second writers of their data. */
     public static List<MigratedService> writers(Migration group) {
         return group.getServicesList().stream()
-                .filter(service -> !SwarmGroups.unprotected(group, service).isEmpty())
+                .filter(service -> !SwarmMounts.unprotected(group, service).isEmpty())
                 .toList();
     }
 
@@ -68,12 +69,12 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
         var hosts = new SwarmHosts(nodes, transactions.afterwards(), group.getHostsList());
         var running = running(hosts, writers(group)).stream()
                 .filter(service -> !movesAgain(hosts.state(), group, service))
-                .filter(service -> isInUse(hosts.state(), SwarmGroups.unprotected(group, service)))
+                .filter(service -> isInUse(hosts.state(), SwarmMounts.unprotected(group, service)))
                 .toList();
         if (running.isEmpty() || moved(transactions.afterwards(), group).isEmpty()) {
             return;
         }
-        var paths = running.stream().flatMap(service -> SwarmGroups.unprotected(group, service).stream());
+        var paths = running.stream().flatMap(service -> SwarmMounts.unprotected(group, service).stream());
         var text = "the swarm has started " + names(running) + " again, on the data in "
                 + Words.few(paths.distinct().toList()) + ", which Muster's tasks use";
         try {

@@ -10,6 +10,7 @@ import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.TaskStates;
 import dev.muster.host.SizeText;
+import dev.muster.manager.control.service.SwarmMounts;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
@@ -40,7 +41,7 @@ record VolumePlanner(
                         && mount.getSource().contains("{{")) {
                     block(Names.of(service.getSpec()) + " has placeholders in the volume name " + mount.getSource());
                 } else {
-                    SwarmGroups.volume(mount)
+                    SwarmMounts.volume(mount)
                             .ifPresent(name -> users.computeIfAbsent(name, _ -> new ArrayList<>())
                                     .add(new VolumeCopies.User(service, mount)));
                 }
@@ -48,7 +49,7 @@ record VolumePlanner(
         }
         users.forEach(this::add);
         for (var service : Migrations.live(migration.build())) {
-            var paths = SwarmGroups.unprotected(migration, service);
+            var paths = SwarmMounts.unprotected(migration, service);
             if (!paths.isEmpty()) {
                 plan.addNotes(
                         Names.of(service.getSpec()) + " writes to " + Words.list(paths)
@@ -114,7 +115,7 @@ record VolumePlanner(
                 .forEach(user -> shown.setReplaces("it replaces the anonymous volume of "
                         + Names.of(user.service().getSpec()) + " at "
                         + user.mount().getTarget()
-                        + ", and ties the service to that host"));
+                        + ", and ties the service to that host. Add it to the stack file after the move"));
         plan.addVolumes(shown.setNeedsCopy(onDisk.stream().anyMatch(DockerVolume::getNeedsCopy)));
         migration.addVolumes(moved.setSingle(moving.size() == 1
                 && onDisk.size() == 1

@@ -60,6 +60,9 @@ public record ServiceAdmission(
      * @param stored the current service; empty if it is new
      */
     public void require(ServiceSpec spec, Optional<Service> stored) {
+        if (stored.isEmpty()) {
+            SwarmMounts.requireNoWriterInSwarm(state, spec);
+        }
         requireExceptListeners(spec, stored);
         PublishedPorts.requireNoListener(
                 state,
@@ -67,7 +70,7 @@ public record ServiceAdmission(
                 stored.orElse(Service.getDefaultInstance()).getSpec().getEndpoint());
     }
 
-    /** Likewise, but the service may publish ports on which processes of the hosts listen. */
+    /** Likewise, for a service that takes its ports and its data over from Docker Swarm. */
     public void requireExceptListeners(ServiceSpec spec, Optional<Service> stored) {
         var before = stored.map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
         if (!runsTheSame(spec, before)) {

@@ -92,7 +92,8 @@ public record Status(Transactions transactions, HealthCache health) {
             if (response.getDismissedCount() == 0) {
                 throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: you can"
                         + " dismiss only a rollback of a stack or service, a job that has failed for good,"
-                        + " lost protection of a volume, or a reduced number of " + MANAGERS);
+                        + " lost protection of a volume, a second writer in Docker Swarm, or a reduced number of "
+                        + MANAGERS);
             }
             return response.build();
         });

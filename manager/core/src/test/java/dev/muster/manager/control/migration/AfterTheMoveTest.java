@@ -3,6 +3,7 @@ package dev.muster.manager.control.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.DismissProblemRequest;
 import dev.muster.api.Durations;
 import dev.muster.api.FinishMigrationRequest;
@@ -147,6 +148,34 @@ class AfterTheMoveTest {
                 .services()
                 .start(StartServiceRequest.newBuilder().setId("shop_web").build());
         assertThat(lab.cluster.service("shop_web").getPortsHeld()).isFalse();
+    }
+
+    @Test
+    void aForcedFinishEndsTheWaitOfClients() {
+        lab.shop();
+        lab.run();
+        lab.until(() -> !swarm.delayed.isEmpty());
+        var step = lab.group("shop");
+
+        lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+        lab.cleanUp(step);
+
+        assertThat(swarm.delayed).isEmpty();
+    }
+
+    @Test
+    void afterAReturnADeployHereStartsNoSecondWriterEither() {
+        moveWithBindMount();
+        lab.back(false);
+        lab.settle();
+        var wiki = CreateServiceRequest.newBuilder()
+                .setSpec(swarm.objects().getServices(0).getSpec());
+
+        assertThatThrownBy(() -> lab.cluster.control().services().create(wiki.build()))
+                .hasMessageContaining("shop_wiki is in Docker Swarm, and writes to /srv/wiki there");
+        lab.run();
+        lab.settle();
+        assertThat(lab.group("shop").getStep()).isEqualTo(Step.MOVED);
     }
 
     @Test

@@ -165,6 +165,10 @@ final class MigrationLab {
         until(() -> MigrationSteps.current(cluster.state()).isEmpty());
     }
 
+    void cleanUp(Migration step) {
+        steps.cleanUp(step);
+    }
+
     void watch(String name) {
         var watch = new SwarmWatch(cluster.transactions(), swarm);
         watch.stopWriters(group(name));

@@ -250,10 +250,8 @@ class MigrationStepsTest {
                                 .setDryRun(true)
                                 .build())
                         .getNotesList())
-                .singleElement()
-                .asString()
-                .contains(
-                        "The swarm had shop_db=1 and shop_web=2; volume data is in Docker's or Muster's directory on node2");
+                .anyMatch(note -> note.endsWith("The swarm had shop_db=1 and shop_web=2"))
+                .contains("volume data on node2 has its files in Docker");
         lab.settle();
 
         lab.finish.finish(FinishMigrationRequest.getDefaultInstance());
