@@ -19,12 +19,14 @@ public final class CanaryTotals {
 
     private final SequencedMap<String, CanaryTraffic.Builder> byService = new LinkedHashMap<>();
 
-    /** The first call for a trial begins its count. */
+    /** The first call for a trial begins its count, with what an earlier leader has stored. */
     public synchronized CanaryCounts of(Service service) {
         long run = service.getCanary().getRun();
         var total = byService.get(service.getId());
         if (total == null || total.getRun() != run) {
-            total = CanaryTraffic.newBuilder().setRun(run);
+            total = CanaryTraffic.newBuilder()
+                    .setRun(run)
+                    .setCounts(service.getCanary().getCounts());
         }
         byService.putLast(service.getId(), total);
         if (byService.size() > MAX_SERVICES) {

@@ -52,6 +52,16 @@ class CanaryTotalsTest {
     }
 
     @Test
+    void aNewLeaderContinuesWithTheStoredCounts() {
+        var trial = CanaryStatus.newBuilder().setRun(2).setCounts(counts(3));
+        totals.of(Service.newBuilder().setId("web").setCanary(trial).build());
+
+        report(2, 1);
+
+        assertThat(of("web", 2)).isEqualTo(counts(4));
+    }
+
+    @Test
     void forgetsTheTrialThatNobodyAsksFor() {
         of("web", 2);
         report(2, 1);
