@@ -72,6 +72,7 @@ class FlagEffectsTest {
             "container run --sig-proxy",
             "container start --sig-proxy",
             "container exec --detach-keys",
+            "backup target --yes",
             "node rm --yes",
             "swarm init --yes",
             "swarm leave --yes",

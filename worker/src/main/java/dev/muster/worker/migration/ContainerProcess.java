@@ -1,6 +1,7 @@
 package dev.muster.worker.migration;
 
 import dev.muster.api.HostContainer;
+import dev.muster.api.container.MountRules;
 import dev.muster.worker.mount.MountTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,10 +19,6 @@ import java.util.stream.Stream;
 
 /** What the kernel shows of a container that runs, and Docker does not. Only names and numbers are read. */
 record ContainerProcess(long pid, Instant started) {
-    /** Programs expect to lose these. */
-    private static final Pattern TEMPORARY = Pattern.compile(
-            "(/tmp|/run|/dev|/var/(tmp|run|cache|log|lock)|.*/(__pycache__|[.]cache|[.]npm))(/.*)?|.*([.]pid|[.]log|[.]lock|_history)");
-
     /** Every container has these, or makes them itself. */
     private static final Pattern USUAL_DEVICE = Pattern.compile(
             "/dev/(console|full|null|ptmx|random|tty|urandom|zero|fuse|net/tun|(pts|shm|mqueue)(/.*)?)");
@@ -38,10 +35,6 @@ record ContainerProcess(long pid, Instant started) {
 
     private interface Test {
         boolean accepts(Path file, String inContainer) throws IOException;
-    }
-
-    static boolean isTemporary(String path) {
-        return TEMPORARY.matcher(path).matches();
     }
 
     /** Adds nothing more once the process has ended. */
@@ -65,7 +58,7 @@ record ContainerProcess(long pid, Instant started) {
             var upper = MountTable.upperDirectory(pid).filter(Files::isDirectory);
             container.setOwnFilesUnknown(upper.isEmpty());
             if (upper.isPresent()) {
-                container.addAllOwnFiles(find(upper.get(), "", TEMPORARY, this::isOwnFile));
+                container.addAllOwnFiles(find(upper.get(), "", MountRules.TEMPORARY, this::isOwnFile));
             }
         } catch (NoSuchFileException _) {
             // The swarm starts another container, without these.

@@ -87,7 +87,7 @@ record DockerInspection(DockerEngine docker, LocalVolumes volumes, DaemonDefault
             new ContainerInspection(docker).describe(listed, container);
         }
         for (var anonymous : AnonymousVolume.of(docker, listed)) {
-            if (!ContainerProcess.isTemporary(anonymous.target())) {
+            if (!MountRules.TEMPORARY.matcher(anonymous.target()).matches()) {
                 container.putAnonymousVolumes(anonymous.target(), anonymous.keptName());
                 var volume = host.addVolumesBuilder().setName(anonymous.keptName());
                 describe(volume, anonymous.holder()).ifPresent(content -> contents.put(volume, content));

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerStatus;
 import dev.muster.api.Explained;
 import dev.muster.api.Listening;
 import dev.muster.api.Reason.Code;
@@ -15,25 +16,30 @@ record StatusNotes(
         Listening listening,
         String portProblem,
         List<Integer> openRoutePorts,
-        List<String> imageVolumes,
+        ContainerStatus volumes,
         String unknownHealth) {
-    static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "", List.of(), List.of(), "");
+    static final StatusNotes NONE =
+            new StatusNotes("", Listening.LISTENING_OPEN, "", List.of(), ContainerStatus.getDefaultInstance(), "");
 
     StatusNotes withLog(String problem) {
-        return new StatusNotes(problem, listening, portProblem, openRoutePorts, imageVolumes, unknownHealth);
+        return new StatusNotes(problem, listening, portProblem, openRoutePorts, volumes, unknownHealth);
     }
 
     StatusNotes withPorts(Listening now, String problem, List<Integer> routed) {
-        return new StatusNotes(logProblem, now, problem, routed, imageVolumes, unknownHealth);
+        return new StatusNotes(logProblem, now, problem, routed, volumes, unknownHealth);
     }
 
-    StatusNotes withImageVolumes(List<String> paths) {
+    StatusNotes withVolumes(List<String> hidden, List<String> anonymous) {
+        var paths = ContainerStatus.newBuilder()
+                .addAllImageVolumes(hidden)
+                .addAllAnonymousVolumes(anonymous)
+                .build();
         return new StatusNotes(logProblem, listening, portProblem, openRoutePorts, paths, unknownHealth);
     }
 
     StatusNotes withUnknownHealth(String why) {
         var text = why.isEmpty() ? "" : "its health is unknown: " + why;
-        return new StatusNotes(logProblem, listening, portProblem, openRoutePorts, imageVolumes, text);
+        return new StatusNotes(logProblem, listening, portProblem, openRoutePorts, volumes, text);
     }
 
     TaskStatus addTo(TaskStatus status) {
@@ -44,8 +50,11 @@ record StatusNotes(
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
         var next = status.toBuilder();
-        if (!imageVolumes.isEmpty()) {
-            next.getContainerBuilder().clearImageVolumes().addAllImageVolumes(imageVolumes);
+        if (volumes.getImageVolumesCount() + volumes.getAnonymousVolumesCount() > 0) {
+            next.getContainerBuilder()
+                    .clearImageVolumes()
+                    .clearAnonymousVolumes()
+                    .mergeFrom(volumes);
         }
         var code = portProblem.isEmpty() ? Code.OTHER : Code.PORT_CLOSED;
         return Explained.of(code, problems)

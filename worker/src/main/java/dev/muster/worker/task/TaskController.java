@@ -267,8 +267,8 @@ final class TaskController {
         }
         exitWatch.start();
         watchHealth();
-        progress.remark(remarks ->
-                remarks.withImageVolumes(TaskMounts.hiddenByImage(assigned().container(), spec)));
+        progress.remark(remarks -> remarks.withVolumes(
+                TaskMounts.hiddenByImage(assigned().container(), spec), TaskMounts.anonymous(spec)));
         node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
         portWatch.start(spec);
     }

@@ -84,6 +84,18 @@ record TaskMounts(NodeServices node) {
                 .toList();
     }
 
+    /** The paths at which files are deleted with the task, although they are in a volume. Pure. */
+    static List<String> anonymous(ContainerSpec effective) {
+        return effective.getMountsList().stream()
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME
+                        && mount.getSource().isEmpty()
+                        && !mount.getReadOnly())
+                .map(Mount::getTarget)
+                .filter(MountRules.TEMPORARY.asMatchPredicate().negate())
+                .limit(MAX_HIDDEN)
+                .toList();
+    }
+
     /**
      * Fails unless the task's volumes have the data that the managers expect. Creates nothing.
      *

@@ -8,10 +8,13 @@ import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageFailure;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.progress.StorageProgress;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /** {@code backup target}. */
 final class TargetCommand {
@@ -27,7 +30,7 @@ final class TargetCommand {
     }
 
     private static Flags flags() {
-        return new Flags()
+        return Consent.addTo(new Flags())
                 .text("credentials", "secret", "", "Secret with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
                 .bool("password-stdin", "Read the two passwords from standard input, to use existing backups")
                 .bool("rm", "Stop making backups; existing backups are kept");
@@ -43,12 +46,24 @@ final class TargetCommand {
                 || !invocation.text("credentials").isEmpty()) {
             throw new CommandFailure("--credentials and --password-stdin need the target's address");
         } else if (invocation.is("rm")) {
+            sayWhatEnds(invocation);
             invocation.call(StorageCalls.removeBackupTarget(), RemoveBackupTargetRequest.getDefaultInstance());
             invocation.print(
                     "The backup target was removed from the cluster. The backups still exist, and you need their"
                             + " passwords to read them.");
         } else {
             show(invocation);
+        }
+    }
+
+    private static void sayWhatEnds(Invocation invocation) {
+        if (Consent.isNeeded(invocation)) {
+            var losses = Stream.concat(
+                    StorageProgress.list(invocation).getVolumesList().stream()
+                            .filter(volume -> !volume.getPolicy().getSchedule().isEmpty())
+                            .map(volume -> "! " + volume.getName() + " is no longer backed up"),
+                    Stream.of("! the cluster's state is no longer sent to the target"));
+            Consent.require(invocation, losses.distinct().toList(), "Remove the backup target?");
         }
     }
 

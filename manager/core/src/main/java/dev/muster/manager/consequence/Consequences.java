@@ -2,8 +2,10 @@ package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.Kind;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
+import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -45,7 +47,11 @@ public final class Consequences {
                 all.add(change.loss(
                         Consequence.Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
             }
-            tasks(before, change).ifPresent(all::add);
+            TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
+                    .ifPresent(tasks -> {
+                        all.add(change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
+                        lostFiles(before, change, tasks).ifPresent(all::add);
+                    });
         }
         all.sort(LOSSES_FIRST);
         var said = new HashSet<String>();
@@ -100,9 +106,23 @@ public final class Consequences {
         return service.toBuilder().setPendingDelete(true).build();
     }
 
-    private static Optional<Consequence> tasks(ClusterState before, ServiceChange change) {
-        return TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
-                .map(tasks -> change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
+    /** Replicas cannot rely on files that each has alone, but a single task may be a database. */
+    private static Optional<Consequence> lostFiles(ClusterState before, ServiceChange change, TaskTurnover tasks) {
+        var spec = change.before().getSpec();
+        if (tasks.getReplacedTotal() + tasks.getStopped() == 0
+                || !Replicas.isReplicated(spec)
+                || Replicas.of(spec) != 1) {
+            return Optional.empty();
+        }
+        return before.tasksByService(change.id()).stream()
+                .filter(TaskStates::runs)
+                .map(task -> task.getStatus().getContainer().getAnonymousVolumesList())
+                .filter(paths -> !paths.isEmpty())
+                .findFirst()
+                .map(paths -> change.loss(
+                        Consequence.Type.FILES_LOST,
+                        change.name(),
+                        change.name() + " loses its files in " + Words.list(paths) + ", where it has no named volume"));
     }
 
     private static String text(TaskTurnover tasks) {

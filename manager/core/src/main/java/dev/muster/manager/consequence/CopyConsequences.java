@@ -1,22 +1,29 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
+import dev.muster.api.Durations;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumePolicy;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.host.DurationText;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.storage.VolumePolicies;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -64,14 +71,45 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
                 && kept(old).entrySet().stream()
                         .anyMatch(period -> now.getKeepOrDefault(period.getKey(), 0) < period.getValue())) {
             found.add(change.loss(
-                    Consequence.Type.LESS_PROTECTED,
+                    Consequence.Type.FEWER_BACKUPS,
                     name,
                     name + " keeps fewer backups, and the others will be deleted"));
         }
         if (old.hasStandby() && !now.hasStandby()) {
             found.add(change.loss(Consequence.Type.STANDBY_ENDS, name, name + " no longer has a standby copy"));
         }
+        weaker(old, now).forEach(how -> found.add(change.loss(Consequence.Type.LESS_PROTECTED, name, name + how)));
         return found;
+    }
+
+    private static List<String> weaker(VolumePolicy old, VolumePolicy now) {
+        var found = new ArrayList<String>();
+        if (!old.getSchedule().isEmpty() && !now.getSchedule().isEmpty()) {
+            if (!old.getSchedule().equals(now.getSchedule()) && longestGap(now).compareTo(longestGap(old)) > 0) {
+                found.add(" is backed up less often: " + now.getSchedule() + " instead of " + old.getSchedule());
+            }
+            if (now.getLive() && !old.getLive()) {
+                found.add(" is backed up while it changes, so a database's backup may not open");
+            }
+        }
+        var interval = Durations.duration(now.getStandby());
+        if (old.hasStandby() && interval.compareTo(Durations.duration(old.getStandby())) > 0) {
+            found.add(" gets a standby copy only every " + DurationText.exact(interval));
+        }
+        return found;
+    }
+
+    /** Among the first hundred backups after a fixed time. */
+    private static Duration longestGap(VolumePolicy policy) {
+        var schedule = Schedule.parse(policy.getSchedule());
+        var times = Stream.iterate(
+                        schedule.next(Instant.EPOCH), Instant.parse("2000-01-01T00:00:00Z")::isAfter, schedule::next)
+                .limit(100)
+                .toList();
+        return IntStream.range(1, times.size())
+                .mapToObj(i -> Duration.between(times.get(i - 1), times.get(i)))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     private static Map<String, Integer> kept(VolumePolicy policy) {

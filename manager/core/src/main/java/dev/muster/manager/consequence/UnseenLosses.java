@@ -116,6 +116,7 @@ public final class UnseenLosses {
             case BACKUPS_END ->
                 hasData(state, name)
                         && CopyConsequences.inForce(state, name).getSchedule().isEmpty();
+            case FEWER_BACKUPS -> hasData(state, name);
             case STANDBY_ENDS ->
                 hasData(state, name) && !CopyConsequences.inForce(state, name).hasStandby();
             case OTHER_DATA ->

@@ -135,6 +135,22 @@ class ConsequencesTest {
                 .isEqualTo("! data-1 is no longer backed up; ! data-2 is no longer backed up");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            muster.backup  | @hourly | @yearly | ! data is backed up less often: @yearly instead of @hourly
+            muster.backup  | @daily  | @hourly | ""
+            muster.standby | 20s     | 2h      | ! data gets a standby copy only every 2 h
+            muster.standby | 2h      | 20s     | ""
+            """)
+    void rarerCopiesAreALoss(String label, String old, String now, String expected) {
+        var mount = "type: VOLUME source: 'data' target: '/d' volume { labels { key: '" + label + "' value: '";
+
+        assertThat(said(
+                        List.of(mounting("db", 1, mount + old + "' } }")),
+                        List.of(mounting("db", 1, mount + now + "' } }"))))
+                .isEqualTo(expected);
+    }
+
     @Test
     void backupsGoOnWhileAnotherServiceAsksForThem() {
         var mount = "type: VOLUME source: 'data' target: '/d' ";

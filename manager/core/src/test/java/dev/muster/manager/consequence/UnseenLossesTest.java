@@ -211,6 +211,23 @@ class UnseenLossesTest {
         assertThat(warnings()).hasSize(UnseenLosses.MAX_LOSSES).allMatch(text -> text.startsWith("more"));
     }
 
+    @Test
+    void keepingFewerBackupsLeavesAWarning() {
+        update(database("data", Map.of("muster.backup", "@yearly", "muster.backup.keep", "last=1")), false);
+
+        assertThat(warnings()).singleElement().asString().startsWith("data keeps fewer backups.");
+    }
+
+    @Test
+    void aRestartSaysThatItEmptiesAnAnonymousVolume() {
+        var task = cluster.tasks("db").getLast().toBuilder();
+        task.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/cache");
+        cluster.commit(new ChangeSetBuilder(cluster.now(), "Report").update(task.build()));
+
+        assertThat(update(Specs.image(database("data", BACKUP), "v2"), false).getWarningsList())
+                .containsExactly("db loses its files in /cache, where it has no named volume");
+    }
+
     private static ServiceSpec.Builder databaseOn(Mount.Builder mount) {
         var spec = database("data", BACKUP);
         spec.getTaskBuilder().getContainerBuilder().addMounts(mount.setTarget("/more"));

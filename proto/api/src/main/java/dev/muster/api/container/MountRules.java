@@ -47,6 +47,10 @@ public final class MountRules {
             "huge", Pattern.compile("never|always|within_size|advise"),
             "mpol", Pattern.compile(".+"));
 
+    /** The paths in a container whose files programs expect to lose. */
+    public static final Pattern TEMPORARY = Pattern.compile(
+            "(/tmp|/run|/dev|/var/(tmp|run|cache|log|lock)|.*/(__pycache__|[.]cache|[.]npm))(/.*)?|.*([.]pid|[.]log|[.]lock|_history)");
+
     private MountRules() {}
 
     /** Checks the name and the driver options of a named volume. */

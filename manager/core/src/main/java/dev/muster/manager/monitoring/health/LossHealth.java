@@ -1,6 +1,5 @@
 package dev.muster.manager.monitoring.health;
 
-import dev.muster.api.Consequence;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.UnseenLoss;
@@ -20,22 +19,28 @@ final class LossHealth {
         var loss = unseen.getConsequence();
         var service = loss.getService();
         return switch (loss.getType()) {
-            case BACKUPS_END -> problem(unseen, "is no longer backed up", "", label(loss, "muster.backup"));
-            case STANDBY_ENDS -> problem(unseen, "no longer has a standby copy", "", label(loss, "muster.standby"));
+            case BACKUPS_END -> problem(unseen, "is no longer backed up", "", label("muster.backup"));
+            case STANDBY_ENDS -> problem(unseen, "no longer has a standby copy", "", label("muster.standby"));
+            case FEWER_BACKUPS ->
+                problem(
+                        unseen,
+                        "keeps fewer backups",
+                        "",
+                        "Raise its label muster.backup.keep again before the others are deleted. Then dismiss this warning");
             case EMPTY_VOLUME ->
                 problem(unseen, "lacks its earlier data", ": " + loss.getText(), "Restore it, or promote a copy");
             default -> problem(unseen, "is no longer used by " + service, ": " + loss.getText(), "Mount it again");
         };
     }
 
-    private static String label(Consequence loss, String label) {
-        return "Give it the label " + label + " again, in " + loss.getService() + " or another service";
+    private static String label(String label) {
+        return "Deploy a service that mounts it with the label " + label + " again";
     }
 
     private static HealthProblem problem(UnseenLoss unseen, String text, String detail, String fix) {
         var loss = unseen.getConsequence();
         return Problems.of(Topic.LOSS, UnseenLosses.id(loss), Mark.WARN, unseen.getAt(), loss.getObject(), text)
-                .setWhy("It came with " + unseen.getCause() + detail + ".")
+                .setWhy("It came with " + unseen.getCause() + detail + (detail.contains(": muster ") ? "" : "."))
                 .setFix(fix + ". If this was intended: muster status --dismiss " + loss.getObject())
                 .build();
     }

@@ -1,12 +1,15 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.Consequence;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.ReportedFailure;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UnseenLoss;
 import dev.muster.api.Volume;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -28,6 +31,10 @@ public final class Recovery {
             case LOSS -> true;
             case BACKUP ->
                 volume.filter(one -> one.hasBackupDueAt() || isBackedUpSince(one, report))
+                        .filter(one -> UnseenLosses.open(state).stream()
+                                .map(UnseenLoss::getConsequence)
+                                .noneMatch(loss -> loss.getType() == Consequence.Type.BACKUPS_END
+                                        && loss.getObject().equals(one.getName())))
                         .isEmpty();
             case STANDBY -> volume.filter(one -> one.getPolicy().hasStandby()).isEmpty();
             default -> false;
