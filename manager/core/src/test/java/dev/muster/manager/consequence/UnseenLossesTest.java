@@ -222,7 +222,9 @@ class UnseenLossesTest {
     void aRestartSaysThatItEmptiesAnAnonymousVolume() {
         var task = cluster.tasks("db").getLast().toBuilder();
         task.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/cache");
-        cluster.commit(new ChangeSetBuilder(cluster.now(), "Report").update(task.build()));
+        cluster.commit(new ChangeSetBuilder(cluster.now(), "Report")
+                .update(task.build())
+                .build());
 
         assertThat(update(Specs.image(database("data", BACKUP), "v2"), false).getWarningsList())
                 .containsExactly("db loses its files in /cache, where it has no named volume");
