@@ -230,6 +230,9 @@ public final class MigrateCommands {
         }
         invocation.print("This cannot be undone: `muster migrate back` will no longer work.");
         confirm(invocation, "Finish the migration?");
+        if (!invocation.is("yes")) {
+            planned.getMigrationsList().forEach(group -> request.putSeen(group.getId(), group.getStep()));
+        }
         var done = call(
                 invocation, MigrationCalls.finish(), request.setDryRun(false).build());
         print(

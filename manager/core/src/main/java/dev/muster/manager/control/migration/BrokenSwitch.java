@@ -1,17 +1,21 @@
 package dev.muster.manager.control.migration;
 
 import dev.muster.api.DockerHostRequest;
+import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.channel.NodeCall;
+import dev.muster.api.container.SwarmMarks;
+import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Says how to start a group by hand that is forgotten in the middle of its switch. The hosts know where its data is. */
 record BrokenSwitch(SwarmHosts hosts, Migration group) {
@@ -32,14 +36,24 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
                 .forEach(lines::addAll);
         lines.add(
                 "Start each service only in the cluster that has its volumes, because the other one starts it empty or"
-                        + " fails. In Muster, use `muster service start`. If it is stopped in Docker, use `docker service rollback` there");
-        for (var service : group.getServicesList()) {
-            service.getKeptVolumesMap()
-                    .forEach((target, volume) -> lines.add("In Docker, " + Names.of(service.getSpec())
-                            + " then needs `docker service update --mount-add src=" + volume + ",dst=" + target + " "
-                            + Names.of(service.getSpec()) + "` before it gets clients, if that volume is there"));
-        }
+                        + " fails. In Muster, use `muster service start`. If it is stopped in Docker, use `docker service rollback` there, unless another command follows");
+        group.getServicesList().stream()
+                .filter(service -> service.getKeptVolumesCount() > 0)
+                .forEach(service -> lines.add(startWithVolumes(service)));
         return lines;
+    }
+
+    /** A rollback would start it without them. */
+    private static String startWithVolumes(MigratedService service) {
+        var name = Names.of(service.getSpec());
+        var stack = service.getSpec().getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
+        var command = new StringBuilder("docker service update --replicas 1 --constraint-rm " + SwarmMarks.NOWHERE
+                + " --label-rm " + SwarmMarks.MOVED
+                + (stack.isEmpty() ? "" : " --label-add " + StackCheck.NAMESPACE_LABEL + "=" + stack));
+        new TreeMap<>(service.getKeptVolumesMap())
+                .forEach((target, volume) -> command.append(" --mount-add src=" + volume + ",dst=" + target));
+        return "If " + name + " is stopped in Docker, and its files are there, start it on their host: `" + command
+                + " --constraint-add node.hostname==HOST " + name + "`";
     }
 
     private List<String> places(MigrationHost host, List<String> names) {

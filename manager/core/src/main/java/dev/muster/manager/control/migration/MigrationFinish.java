@@ -33,7 +33,10 @@ public record MigrationFinish(
                 .toList();
         var notes = new ArrayList<String>();
         for (var group : all) {
-            if (!request.getForce()) {
+            if (request.getSeenOrDefault(group.getId(), group.getStep()) != group.getStep()) {
+                throw ControlFailure.precondition("nothing has changed: group " + group.getId()
+                        + " has moved on meanwhile. Run the command again");
+            } else if (!request.getForce()) {
                 requireSettled(group);
             }
             if (Migrations.isUnderWay(group)) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.ImageReference;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
 import dev.muster.api.Migration;
@@ -53,16 +54,22 @@ public final class SwarmMounts {
         for (var group : Migrations.open(state)) {
             group.getServicesList().stream()
                     .filter(service -> group.getStep() == Migration.Step.RETURNED
-                            && Names.of(service.getSpec()).equals(Names.of(spec)))
+                            && (Names.of(service.getSpec()).equals(Names.of(spec))
+                                    || program(service.getSpec()).equals(program(spec))))
                     .flatMap(service -> unprotected(group, service).stream())
                     .filter(sources::contains)
                     .findFirst()
                     .ifPresent(source -> {
                         throw ControlFailure.precondition(
-                                Names.of(spec) + " is in Docker Swarm, and writes to " + source
+                                "group " + group.getId() + " is in Docker Swarm, and writes to " + source
                                         + " there. Move it with `muster migrate run " + group.getId()
-                                        + "`. If you have removed it in Docker, run `muster migrate finish` first");
+                                        + "`. If you have removed it there, run `muster migrate finish` first");
                     });
         }
+    }
+
+    private static String program(ServiceSpec spec) {
+        var image = spec.getTask().getContainer().getImage();
+        return ImageReference.find(image).map(ImageReference::name).orElse(image);
     }
 }

@@ -156,6 +156,8 @@ class AfterTheMoveTest {
         lab.run();
         lab.until(() -> !swarm.delayed.isEmpty());
         var step = lab.group("shop");
+        var late = FINISH.toBuilder().setForce(true).putSeen("shop", Step.PREPARING);
+        assertThatThrownBy(() -> lab.finish.finish(late.build())).hasMessageContaining("has moved on meanwhile");
 
         lab.finish.finish(FINISH.toBuilder().setForce(true).build());
         lab.cleanUp(step);
@@ -170,9 +172,10 @@ class AfterTheMoveTest {
         lab.settle();
         var wiki = CreateServiceRequest.newBuilder()
                 .setSpec(swarm.objects().getServices(0).getSpec());
+        wiki.getSpecBuilder().getAnnotationsBuilder().setName("other_wiki");
 
         assertThatThrownBy(() -> lab.cluster.control().services().create(wiki.build()))
-                .hasMessageContaining("shop_wiki is in Docker Swarm, and writes to /srv/wiki there");
+                .hasMessageContaining("group shop is in Docker Swarm, and writes to /srv/wiki there");
         lab.run();
         lab.settle();
         assertThat(lab.group("shop").getStep()).isEqualTo(Step.MOVED);
