@@ -25,6 +25,11 @@ public record ImageReference(String registry, String repository, Optional<String
     private static final Pattern BARE_ID = Pattern.compile("[0-9a-f]{64}");
     private static final int NAME_LIMIT = 255;
 
+    /** The same for all tags and digests of an image. An invalid reference stays as it is. */
+    public static String nameOf(String text) {
+        return find(text).map(ImageReference::name).orElse(text);
+    }
+
     /**
      * Parses a reference as a user writes it.
      *

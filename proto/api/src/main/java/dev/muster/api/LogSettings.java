@@ -41,6 +41,13 @@ public sealed interface LogSettings {
         return driver.getName().isEmpty() ? "json-file" : driver.getName();
     }
 
+    /** Uses the node's driver if none is named. The node's options apply only to the node's driver. */
+    static Driver onNode(Driver asked, Driver nodes) {
+        return asked.getName().isEmpty() || asked.getName().equals(name(nodes))
+                ? nodes.toBuilder().mergeFrom(asked).build()
+                : asked;
+    }
+
     static LogSettings of(Driver driver) {
         try {
             return LogDrivers.read(name(driver), driver.getOptionsMap());

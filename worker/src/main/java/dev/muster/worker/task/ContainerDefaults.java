@@ -32,11 +32,8 @@ public record ContainerDefaults(
         ulimits = List.copyOf(ulimits);
     }
 
-    /** Uses the node's driver if none is named. The node's options apply only to the node's driver. */
     public Driver log(Driver asked) {
-        return asked.getName().isEmpty() || asked.getName().equals(LogSettings.name(logDriver))
-                ? logDriver.toBuilder().mergeFrom(asked).build()
-                : asked;
+        return LogSettings.onNode(asked, logDriver);
     }
 
     /** The service's driver, else the cluster's, else the node's. */

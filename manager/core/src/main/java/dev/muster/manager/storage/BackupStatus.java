@@ -10,6 +10,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.container.MountRules;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DeletedVolumes;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,9 +36,6 @@ import java.util.stream.Stream;
 public final class BackupStatus {
     /** A change is sent within a minute, and a slow target may take a few more. */
     private static final Duration STATE_LATE_AFTER = Duration.ofMinutes(10);
-
-    /** Bind mounts of these hold no data of a service. */
-    private static final Pattern OF_SYSTEM = Pattern.compile("/(dev|proc|sys|run|var/run)(/.*)?|.*\\.sock");
 
     private final ClusterState state;
     private final Instant now;
@@ -247,8 +244,7 @@ public final class BackupStatus {
             return Optional.empty();
         }
         if (mount.getType() == Mount.Type.BIND) {
-            boolean hasData = !mount.getReadOnly()
-                    && !OF_SYSTEM.matcher(mount.getSource()).matches();
+            boolean hasData = !mount.getReadOnly() && !MountRules.isOfSystem(mount.getSource());
             return hasData ? Optional.of("a bind mount") : Optional.empty();
         }
         if (HomeVolumes.isLocal(mount)) {

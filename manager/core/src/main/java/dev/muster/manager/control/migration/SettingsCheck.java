@@ -55,10 +55,7 @@ record SettingsCheck(ClusterState state, ServiceSpec spec, RunningContainer runn
         var asked = spec.getTask().hasLogDriver()
                 ? spec.getTask().getLogDriver()
                 : state.cluster().orElseThrow().getSpec().getLogDriver();
-        var nodes = running.docker().getOwnLogDriver();
-        var own = asked.getName().isEmpty() || asked.getName().equals(LogSettings.name(nodes))
-                ? nodes.toBuilder().mergeFrom(asked).build()
-                : asked;
+        var own = LogSettings.onNode(asked, running.docker().getOwnLogDriver());
         if (!LOGS_ON_HOST.contains(dockers.getName())
                 && !(dockers.getName().equals(own.getName())
                         && own.getOptionsMap()

@@ -157,7 +157,6 @@ public final class NewSharers {
     }
 
     private static String imageName(ServiceSpec spec) {
-        var image = spec.getTask().getContainer().getImage();
-        return ImageReference.find(image).map(ImageReference::name).orElse(image);
+        return ImageReference.nameOf(spec.getTask().getContainer().getImage());
     }
 }
