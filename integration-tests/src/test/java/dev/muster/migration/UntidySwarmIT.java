@@ -20,6 +20,8 @@ class UntidySwarmIT {
     private static final String ACCEPTED =
             " --accept app_blog:files --accept backup:volumes --accept log-driver --accept ulimits";
     private static final String RUN = "muster migrate run --yes" + ACCEPTED;
+    private static final String START_BY_HAND =
+            "docker service update -d --replicas 1 --constraint-rm node.id==moved-to-muster app_wiki";
 
     private final TestCluster cluster;
     private final Side swarm;
@@ -38,6 +40,12 @@ class UntidySwarmIT {
         return before.keySet().stream()
                 .filter(key -> !before.get(key).equals(after.get(key)))
                 .toList();
+    }
+
+    private String rolledBack() {
+        return swarm.type(
+                        1, "docker service rollback -d app_wiki && docker service inspect -f '{{json .Spec}}' app_wiki")
+                .ok();
     }
 
     @Test
@@ -86,6 +94,9 @@ class UntidySwarmIT {
         app.write(muster, 2);
         assertThat(cluster.type(1, "muster migrate back --yes 2>&1").ok())
                 .contains("app_forum has its data in the volume");
+        assertThat(swarm.type(1, "docker service inspect -f '{{json .PreviousSpec}}' $(docker service ls -q)")
+                        .ok())
+                .doesNotContain("moved-to-muster");
 
         var after = app.views(swarm);
         assertThat(changed(before, after)).containsExactly("app_blog files", "app_forum rows", "app_queue rows");
@@ -117,9 +128,10 @@ class UntidySwarmIT {
     @Order(4)
     void aDeployInDockerFailsAndAnyOtherStartThereIsStoppedAndReported() {
         assertThat(swarm.type(1, "docker " + app.deployment()).err()).contains("already exists");
+        assertThat(rolledBack()).contains("moved-to-muster");
         assertThat(swarm.containers()).isEmpty();
 
-        swarm.type(1, "docker service rollback -d app_wiki").ok();
+        swarm.type(1, START_BY_HAND).ok();
 
         Eventually.within(
                 Side.SOON,
@@ -136,7 +148,8 @@ class UntidySwarmIT {
                 .containsPattern("volumes with files on node-1: .*app_shop");
         assertThat(swarm.services()).containsExactly("app_wiki");
         assertThat(swarm.type(1, "docker " + app.deployment()).err()).contains("app_wiki already exists");
-        swarm.type(1, "docker service rollback -d app_wiki").ok();
+        assertThat(rolledBack()).contains("moved-to-muster");
+        swarm.type(1, START_BY_HAND).ok();
         Eventually.within(
                 Side.SOON,
                 () -> assertThat(cluster.type(1, "muster status").out()).contains("--dismiss swarm:finished"));

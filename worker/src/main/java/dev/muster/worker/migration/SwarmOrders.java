@@ -76,9 +76,8 @@ record SwarmOrders(DockerEngine docker) {
         if (order.getForm() == Form.ANY || (form == Form.ANY && !overwrites && !keepsChanges)) {
             return form;
         }
-        var path = "/services/" + service.path("ID").asText();
         if (order.getForm() == Form.REMOVED) {
-            docker.delete(path);
+            docker.delete(path(service));
             return Form.REMOVED;
         }
         var wanted = switch (order.getForm()) {
@@ -88,13 +87,23 @@ record SwarmOrders(DockerEngine docker) {
             case ANY, REMOVED, UNRECOGNIZED ->
                 throw docker.refusal("cannot get an order of a later version: upgrade Muster there");
         };
-        if (!same(wanted, spec)) {
-            docker.post(
-                    path + "/update?registryAuthFrom=spec&version="
-                            + service.at("/Version/Index").asLong(),
-                    wanted);
+        var now = same(wanted, spec) ? service : update(service, wanted);
+        // A rollback in Docker, by hand or after a failure, must neither start the service nor stop it.
+        if (now.hasNonNull("PreviousSpec") && isNowhere(now.path("PreviousSpec")) != isNowhere(now.path("Spec"))) {
+            update(now, now.path("Spec"));
         }
         return keepsChanges ? Form.ANY : order.getForm();
+    }
+
+    /** Returns the service afterwards. */
+    private JsonNode update(JsonNode service, JsonNode spec) {
+        long version = service.at("/Version/Index").asLong();
+        docker.post(path(service) + "/update?registryAuthFrom=spec&version=" + version, spec);
+        return docker.get(path(service));
+    }
+
+    private static String path(JsonNode service) {
+        return "/services/" + service.path("ID").asText();
     }
 
     private ObjectNode stored(SwarmOrder.Entry entry) {
@@ -149,8 +158,11 @@ record SwarmOrders(DockerEngine docker) {
     }
 
     private static ObjectNode nowhere(ObjectNode spec) {
-        boolean has = spec.at(CONSTRAINTS).valueStream().map(JsonNode::asText).anyMatch(SwarmMarks.NOWHERE::equals);
-        return constrained(spec, has ? List.of() : List.of(SwarmMarks.NOWHERE));
+        return constrained(spec, isNowhere(spec) ? List.of() : List.of(SwarmMarks.NOWHERE));
+    }
+
+    private static boolean isNowhere(JsonNode spec) {
+        return spec.at(CONSTRAINTS).valueStream().map(JsonNode::asText).anyMatch(SwarmMarks.NOWHERE::equals);
     }
 
     private static ObjectNode withoutTasks(ObjectNode stored) {

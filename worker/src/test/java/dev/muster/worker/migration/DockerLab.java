@@ -39,6 +39,7 @@ final class DockerLab implements AutoCloseable {
     final HostDocker docker;
     final Map<String, ObjectNode> volumes = new ConcurrentHashMap<>();
     final Map<String, JsonNode> specs = new ConcurrentHashMap<>();
+    final Map<String, JsonNode> previousSpecs = new ConcurrentHashMap<>();
     final ArrayNode containers = DockerEngine.JSON.createArrayNode();
     final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -99,13 +100,21 @@ final class DockerLab implements AutoCloseable {
                 Optional.of(volume(body.get("Name").asText(), "true")
                         .setAll(Map.of("Labels", body.get("Labels"), "Options", body.get("DriverOpts"))));
             case "GET services" ->
-                Optional.of(specs.entrySet().stream()
-                        .map(one -> Map.of("ID", one.getKey(), "Spec", one.getValue()))
-                        .toList());
-            case "POST services" -> Optional.ofNullable(specs.put(path[2], body));
+                Optional.of(
+                        specs.containsKey(path[2])
+                                ? service(path[2])
+                                : specs.keySet().stream().map(this::service).toList());
+            case "POST services" ->
+                Optional.ofNullable(specs.put(path[2], body)).map(old -> previousSpecs.compute(path[2], (_, _) -> old));
             case "DELETE services" -> Optional.ofNullable(specs.remove(path[2]));
             default -> Optional.empty();
         };
+    }
+
+    private ObjectNode service(String id) {
+        var service = DockerEngine.JSON.createObjectNode().put("ID", id);
+        service.set("Spec", specs.get(id));
+        return service.set("PreviousSpec", previousSpecs.get(id));
     }
 
     /** Creates a volume in Docker, and runs a script in it. */

@@ -76,20 +76,33 @@ class SwarmOrdersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {REPLICATED, "{\"Global\": {}}"})
-    void givesAServiceEachFormWithOneUpdateAndRecognizesIt(String mode) throws IOException {
+    void givesAServiceEachFormOnceAndRecognizesIt(String mode) throws IOException {
         store(mode);
-        long updates = 0;
         for (var form : List.of(Form.STOPPED, Form.PLACED, Form.STORED)) {
             assertThat(order(form, false, "node.id==a").getForm()).isEqualTo(form);
+            long updates = updates();
             assertThat(order(form, false, "node.id==a").getForm()).isEqualTo(form);
             assertThat(order(Form.ANY, false).getForm()).isEqualTo(form);
-            assertThat(updates()).isEqualTo(++updates);
+            assertThat(updates()).isEqualTo(updates);
         }
         assertThat(spec()).isEqualTo(DockerEngine.JSON.readTree(stored));
         assertThat(order(Form.ANY, false).getTasks(0).getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
         assertThat(order(Form.REMOVED, false).getForm()).isEqualTo(Form.REMOVED);
         assertThat(order(Form.STORED, true).getForm()).isEqualTo(Form.REMOVED);
         assertThat(lab.specs).isEmpty();
+    }
+
+    @Test
+    void aRollbackInDockerChangesNothingAlsoAfterAnInterruptedOrder() {
+        for (var form : List.of(Form.STOPPED, Form.STORED)) {
+            var before = spec();
+            order(form, false);
+            assertThat(lab.previousSpecs).isEqualTo(lab.specs);
+
+            lab.previousSpecs.put("web", before);
+            order(form, false);
+            assertThat(lab.previousSpecs).isEqualTo(lab.specs);
+        }
     }
 
     @Test
@@ -117,7 +130,7 @@ class SwarmOrdersTest {
         lab.docker.order(order.build());
         lab.docker.order(order.build());
 
-        assertThat(updates()).isOne();
+        assertThat(updates()).isEqualTo(2);
         assertThat(lab.specs.get("anew").has("Changed")).isTrue();
         assertThat(lab.specs.get("anew").at("/Mode/Replicated/Replicas").asInt(-1))
                 .isZero();

@@ -15,45 +15,42 @@ import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Says how to start a group by hand that is forgotten in the middle of its switch. The hosts know where its data is. */
 record BrokenSwitch(SwarmHosts hosts, Migration group) {
+    private static final Set<Step> BEFORE_THE_STOP = Set.of(Step.QUEUED, Step.COPYING, Step.PREPARING);
+
     List<String> advice() {
         var lines = new ArrayList<String>();
         lines.add("group " + group.getId() + " is left in the middle of its switch, and may run in neither cluster."
-                + " If its hosts work, `muster migrate back " + group.getId() + "` is safer. The swarm had "
-                + Words.list(Migrations.live(group).stream()
-                        .map(service -> Names.of(service.getSpec())
-                                + (Replicas.isGlobal(service.getSpec())
-                                        ? " (global)"
-                                        : "=" + Replicas.of(service.getSpec())))
-                        .toList()));
+                + " If its hosts work, `muster migrate back " + group.getId() + "` is safer");
         var volumes = new MigratedVolumes(hosts, group);
         hosts.only(id -> !volumes.on(id).isEmpty())
                 .each(host -> places(host, volumes.on(host.getNodeId())))
                 .values()
                 .forEach(lines::addAll);
-        lines.add(
-                "Start each service only in the cluster that has its volumes, because the other one starts it empty or"
-                        + " fails. In Muster, use `muster service start`. If it is stopped in Docker, use `docker service rollback` there, unless another command follows");
-        group.getServicesList().stream()
-                .filter(service -> service.getKeptVolumesCount() > 0)
-                .forEach(service -> lines.add(startWithVolumes(service)));
+        lines.add("Start each service in one cluster only: the one that has its volumes. In Muster, use `muster service"
+                + " start`");
+        if (!BEFORE_THE_STOP.contains(group.getStep())) {
+            Migrations.live(group).forEach(service -> lines.add(startInDocker(service)));
+        }
         return lines;
     }
 
-    /** A rollback would start it without them. */
-    private static String startWithVolumes(MigratedService service) {
-        var name = Names.of(service.getSpec());
-        var stack = service.getSpec().getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
-        var command = new StringBuilder("docker service update --replicas 1 --constraint-rm " + SwarmMarks.NOWHERE
-                + " --label-rm " + SwarmMarks.MOVED
+    private static String startInDocker(MigratedService service) {
+        var spec = service.getSpec();
+        var stack = spec.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
+        var command = new StringBuilder("docker service update"
+                + (Replicas.isReplicated(spec) ? " --replicas " + Replicas.of(spec) : "")
+                + " --constraint-rm " + SwarmMarks.NOWHERE + " --label-rm " + SwarmMarks.MOVED
                 + (stack.isEmpty() ? "" : " --label-add " + StackCheck.NAMESPACE_LABEL + "=" + stack));
         new TreeMap<>(service.getKeptVolumesMap())
                 .forEach((target, volume) -> command.append(" --mount-add src=" + volume + ",dst=" + target));
-        return "If " + name + " is stopped in Docker, and its files are there, start it on their host: `" + command
-                + " --constraint-add node.hostname==HOST " + name + "`";
+        boolean hasHome = SwarmGroups.isSingle(spec) && SwarmGroups.hasData(spec);
+        return "To start " + Names.of(spec) + " in Docker" + (hasHome ? ", on the HOST with its files" : "") + ": `"
+                + command + (hasHome ? " --constraint-add node.hostname==HOST " : " ") + Names.of(spec) + "`";
     }
 
     private List<String> places(MigrationHost host, List<String> names) {

@@ -250,7 +250,7 @@ class MigrationStepsTest {
                                 .setDryRun(true)
                                 .build())
                         .getNotesList())
-                .anyMatch(note -> note.endsWith("The swarm had shop_db=1 and shop_web=2"))
+                .noneMatch(note -> note.contains("docker service update"))
                 .contains("volume data on node2 has its files in Docker");
         lab.settle();
 
