@@ -39,12 +39,15 @@ final class ServiceStop {
                 "start",
                 "[OPTIONS] SERVICE [SERVICE...]",
                 "Start stopped services",
-                ServiceScale::flags,
+                () -> ServiceScale.flags().bool("force", "Start it even if a migration has left its files in Docker"),
                 invocation -> each(
                         invocation,
                         id -> invocation.call(
                                 ControlCalls.startService(),
-                                StartServiceRequest.newBuilder().setId(id).build()),
+                                StartServiceRequest.newBuilder()
+                                        .setId(id)
+                                        .setForce(invocation.is("force"))
+                                        .build()),
                         new Progress(invocation, false)::awaitStart));
     }
 

@@ -278,7 +278,8 @@ public final class Services {
         var written = transactions.write(
                 "StartService",
                 Service.class,
-                (state, changes) -> StoppedServices.start(state, Lookup.service(state, request.getId()), changes));
+                (state, changes) -> StoppedServices.start(
+                        state, Lookup.service(state, request.getId()), request.getForce(), changes));
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
     }
 

@@ -13,7 +13,6 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Migrations;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
@@ -42,18 +41,13 @@ public final class StoppedServices {
         return stopped;
     }
 
-    static Service start(ClusterState state, Service service, ChangeSetBuilder changes) {
+    static Service start(ClusterState state, Service service, boolean force, ChangeSetBuilder changes) {
         requireStoppable(service);
-        if (service.hasStopped()
-                && service.getPortsHeld()
-                && Migrations.all(state).stream()
-                        .flatMap(group -> group.getServicesList().stream())
-                        .anyMatch(migrated -> migrated.getServiceId().equals(service.getId()))) {
-            throw ControlFailure.precondition("service " + Names.of(service)
-                    + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
-        }
         if (!service.hasStopped()) {
             return service;
+        }
+        if (service.getPortsHeld()) {
+            SwarmMounts.requireArrived(state, service, force);
         }
         var next = service.toBuilder().clearStopped().clearPortsHeld();
         if (JobRuns.isScheduled(service)) {
@@ -103,7 +97,8 @@ public final class StoppedServices {
         }
         if (service.getPortsHeld()) {
             return Optional.of("service " + Names.of(service)
-                    + " is moving from Docker Swarm. Changes are stored, and its migration starts it");
+                    + " is moving from Docker Swarm. Changes are stored, and its migration starts it."
+                    + " After `muster migrate finish --force`, use `muster service start`");
         }
         var stop = service.getStopped();
         return Optional.of("service " + Names.of(service) + " was stopped by " + stop.getBy() + " at "

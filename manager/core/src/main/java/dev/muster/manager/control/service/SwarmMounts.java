@@ -7,6 +7,7 @@ import dev.muster.api.Migration;
 import dev.muster.api.MigrationOrBuilder;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
@@ -14,6 +15,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,6 +48,29 @@ public final class SwarmMounts {
                 .toList();
     }
 
+    /** For a start by hand of a service that its migration has created, but not started. */
+    static void requireArrived(ClusterState state, Service service, boolean withoutData) {
+        var name = Names.of(service);
+        if (Migrations.all(state).stream()
+                .flatMap(group -> group.getServicesList().stream())
+                .anyMatch(migrated -> migrated.getServiceId().equals(service.getId()))) {
+            throw ControlFailure.precondition("service " + name
+                    + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
+        }
+        var missing = service.getSpec().getTask().getContainer().getMountsList().stream()
+                .filter(HomeVolumes::isLocal)
+                .map(Mount::getSource)
+                .filter(volume -> state.nodesWithVolume(volume).isEmpty())
+                .distinct()
+                .toList();
+        if (!missing.isEmpty() && !withoutData) {
+            throw ControlFailure.precondition("no node has files in " + Words.list(missing) + ", so " + name
+                    + " would start empty. Its migration was ended early, and the files may still be in Docker. Start it"
+                    + " there, or stop it there and copy them, as under \"Move a stack by hand\" in the manual. To start"
+                    + " it empty: muster service start --force " + name);
+        }
+    }
+
     /** After a return, a pipeline may still deploy here. */
     static void requireNoWriterInSwarm(ClusterState state, ServiceSpec spec) {
         var sources = spec.getTask().getContainer().getMountsList().stream()
@@ -69,7 +94,6 @@ public final class SwarmMounts {
     }
 
     private static String program(ServiceSpec spec) {
-        var image = spec.getTask().getContainer().getImage();
-        return ImageReference.find(image).map(ImageReference::name).orElse(image);
+        return ImageReference.nameOf(spec.getTask().getContainer().getImage());
     }
 }
