@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.host.SizeText;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -89,8 +90,8 @@ record DockerEngine(Path socket, Path ownSocket, String hostname) {
                 + "Content-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {
             if (Files.exists(socket) && Files.exists(ownSocket) && Files.isSameFile(socket, ownSocket)) {
-                throw refusal("cannot be reached, because " + socket
-                        + " is Muster's own socket: remove the package muster-docker, and start Docker");
+                throw refusal("cannot be reached, because " + socket + SwarmMarks.OWN_SOCKET
+                        + ": remove the package muster-docker, and start Docker");
             }
             var response = SocketRequests.send(
                     UnixDomainSocketAddress.of(socket), request.getBytes(UTF_8), TIMEOUT, MAX_RESPONSE_BYTES);

@@ -266,7 +266,8 @@ public final class MigrateCommands {
         groups.stream().flatMap(Steps::details).forEach(detail -> invocation.print("\n" + detail));
         return groups.stream()
                         .allMatch(group -> group.getFailure().isEmpty()
-                                && group.getWarning().isEmpty())
+                                && group.getWarning().isEmpty()
+                                && group.getUnwatched().isEmpty())
                 ? 0
                 : 1;
     }

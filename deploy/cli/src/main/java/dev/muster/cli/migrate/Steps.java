@@ -52,7 +52,8 @@ final class Steps {
         return Stream.of(
                         Map.entry(" is waiting: ", group.getWaiting()),
                         Map.entry(" has failed: ", group.getFailure()),
-                        Map.entry(" has a warning: ", group.getWarning()))
+                        Map.entry(" has a warning: ", group.getWarning()),
+                        Map.entry(" is not watched for a second writer: ", group.getUnwatched()))
                 .filter(detail -> !detail.getValue().isEmpty())
                 .map(detail -> indented(group.getId() + detail.getKey() + detail.getValue()));
     }

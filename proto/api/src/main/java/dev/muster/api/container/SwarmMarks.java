@@ -8,6 +8,9 @@ public final class SwarmMarks {
     /** The constraint of a stopped service. No node has such an id. */
     public static final String NOWHERE = "node.id==moved-to-muster";
 
+    /** Is in a node's refusal if its own socket has taken the place of Docker's. */
+    public static final String OWN_SOCKET = " is Muster's own socket";
+
     private static final int ID_LENGTH = 6;
 
     private SwarmMarks() {}

@@ -101,6 +101,7 @@ final class StepOrder {
         var begun = next.setStep(step)
                 .setSince(Timestamps.of(services.changes().at()))
                 .clearWaiting()
+                .clearUnwatched()
                 .build();
         services.changes().update(begun);
         return begun;

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.migration;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.ContainerOrder;
 import dev.muster.api.DockerHostRequest;
 import dev.muster.api.MigratedService;
@@ -12,18 +13,19 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.SwarmMounts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -67,10 +69,18 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
     /** Kills them, because an orderly stop writes more. */
     public void stopWriters(Migration group) {
         var hosts = new SwarmHosts(nodes, transactions.afterwards(), group.getHostsList());
-        var running = running(hosts, writers(group)).stream()
+        var watched = writers(group).stream()
                 .filter(service -> !movesAgain(hosts.state(), group, service))
                 .filter(service -> isInUse(hosts.state(), SwarmMounts.unprotected(group, service)))
                 .toList();
+        List<MigratedService> running;
+        try {
+            running = running(hosts, watched);
+        } catch (RpcFailure e) {
+            setUnwatched(group, e.text());
+            return;
+        }
+        setUnwatched(group, "");
         if (running.isEmpty() || moved(transactions.afterwards(), group).isEmpty()) {
             return;
         }
@@ -104,12 +114,9 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
                 .anyMatch(mount -> sources.contains(mount.getSource()));
     }
 
-    /** Forgets the finished groups when each manager of the swarm says that it has left. */
+    /** Forgets the finished groups when each host of the swarm says that it has left. */
     public void endWithSwarm(Migration finished) {
-        var managers = finished.getHostsList().stream()
-                .filter(MigrationHost::getSwarmManager)
-                .toList();
-        var hosts = new SwarmHosts(nodes, transactions.afterwards(), managers);
+        var hosts = new SwarmHosts(nodes, transactions.afterwards(), finished.getHostsList());
         if (!hosts.each(host -> hasLeft(hosts, host)).containsValue(false)) {
             transactions.commit("Migrate", (state, changes) -> {
                 moved(state, finished).filter(now -> !now.getSecondWriter()).ifPresent(changes::delete);
@@ -118,14 +125,13 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
         }
     }
 
-    /** A node refuses the call if its own socket has taken the place of Docker's. */
     private static boolean hasLeft(SwarmHosts hosts, MigrationHost host) {
         try {
             var docker =
                     hosts.ask(host, NodeCall.INSPECT_DOCKER, DockerHostRequest.getDefaultInstance(), SwarmHosts.QUICK);
             return docker.getNodeId().isEmpty() && docker.getProblem().isEmpty();
         } catch (RpcFailure e) {
-            return e.code() == RpcCode.FAILED_PRECONDITION;
+            return e.text().contains(SwarmMarks.OWN_SOCKET);
         }
     }
 
@@ -167,18 +173,29 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
     }
 
     private void warn(Migration group, String warning, boolean secondWriter) {
-        Predicate<Migration> changes =
-                now -> !now.getWarning().equals(warning) && (secondWriter || !now.getSecondWriter());
-        if (moved(transactions.afterwards(), group).filter(changes).isPresent()) {
-            transactions.commit("Migrate", (state, changeSet) -> {
-                moved(state, group)
-                        .filter(changes)
-                        .ifPresent(now -> changeSet.update(now.toBuilder()
-                                .setWarning(warning)
-                                .setSecondWriter(secondWriter)
-                                .setWarnedAt(Timestamps.of(changeSet.at()))
-                                .build()));
-                return changeSet;
+        change(
+                group,
+                now -> !now.getWarning().equals(warning) && (secondWriter || !now.getSecondWriter()),
+                (now, at) ->
+                        now.setWarning(warning).setSecondWriter(secondWriter).setWarnedAt(at));
+    }
+
+    private void setUnwatched(Migration group, String cause) {
+        change(
+                group,
+                now -> !now.getUnwatched().equals(cause),
+                (now, at) -> now.setUnwatchedSince(now.getUnwatched().isEmpty() ? at : now.getUnwatchedSince())
+                        .setUnwatched(cause));
+    }
+
+    private void change(Migration group, Predicate<Migration> isDue, BiConsumer<Migration.Builder, Timestamp> change) {
+        if (moved(transactions.afterwards(), group).filter(isDue).isPresent()) {
+            transactions.commit("Migrate", (state, changes) -> {
+                moved(state, group).filter(isDue).map(Migration::toBuilder).ifPresent(next -> {
+                    change.accept(next, Timestamps.of(changes.at()));
+                    changes.update(next.build());
+                });
+                return changes;
             });
         }
     }

@@ -27,6 +27,11 @@ final class MigrationHealth {
 
     private static Optional<HealthProblem> of(ClusterState state, Migration group, Instant now) {
         boolean down = Migrations.isPaused(group);
+        if (!group.getSecondWriter()
+                && !group.getUnwatched().isEmpty()
+                && now.isAfter(Timestamps.instant(group.getUnwatchedSince()).plus(PATIENCE))) {
+            return Optional.of(unwatched(group));
+        }
         if (!group.getWarning().isEmpty() && !down) {
             return Optional.of(ranAgain(group));
         }
@@ -61,6 +66,17 @@ final class MigrationHealth {
                                 + group.getId();
                     default -> "Follow it with: muster migrate status";
                 });
+    }
+
+    private static HealthProblem unwatched(Migration group) {
+        var fix =
+                "Make sure that Docker and Muster run on a manager of the swarm. If the swarm is gone for good: muster"
+                        + " migrate finish --force";
+        return problem(group, Mark.WARN, "cannot watch Docker for a second writer", group.getUnwatched(), fix)
+                .orElseThrow()
+                .toBuilder()
+                .setSince(group.getUnwatchedSince())
+                .build();
     }
 
     private static HealthProblem ranAgain(Migration group) {

@@ -14,6 +14,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;
@@ -112,6 +113,27 @@ class AfterTheMoveTest {
     }
 
     @Test
+    void aSwarmThatCannotBeAskedIsAWarningAfterAMinuteAndIsNotTakenForGone() {
+        moveWithBindMount();
+        lab.finish.finish(FINISH);
+        var watch = new SwarmWatch(lab.cluster.transactions(), swarm);
+        swarm.fails = (_, _) -> {
+            throw ControlFailure.precondition("Docker is locked");
+        };
+
+        watch.stopWriters(lab.group(Migrations.FINISHED));
+        assertThat(problems()).isEmpty();
+        lab.cluster.run(Duration.ofSeconds(61));
+        watch.stopWriters(lab.group(Migrations.FINISHED));
+        watch.endWithSwarm(lab.group(Migrations.FINISHED));
+
+        assertThat(problems()).extracting(HealthProblem::getWhy).containsExactly("Docker is locked.");
+        swarm.fails = (_, _) -> false;
+        watch.stopWriters(lab.group(Migrations.FINISHED));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void finishNamesAHostThatItCouldNotCheck() {
         lab.moveShop();
         swarm.fails = (call, node) -> call.equals("InspectDocker") && node.equals("node3");
@@ -148,6 +170,23 @@ class AfterTheMoveTest {
                 .services()
                 .start(StartServiceRequest.newBuilder().setId("shop_web").build());
         assertThat(lab.cluster.service("shop_web").getPortsHeld()).isFalse();
+    }
+
+    @Test
+    void afterAForcedFinishADatabaseStartsEmptyOnlyByForce() {
+        lab.shop();
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.MOVING_VOLUMES);
+        var start = StartServiceRequest.newBuilder().setId("shop_db");
+        var services = lab.cluster.control().services();
+
+        assertThat(lab.finish.finish(FINISH.toBuilder().setForce(true).build()).getNotesList())
+                .anyMatch(note -> note.matches(".*--replicas 1 .*node.hostname==HOST shop_db`"))
+                .anyMatch(note -> note.matches(".*--replicas 2 .*namespace=shop shop_web`"));
+
+        assertThatThrownBy(() -> services.start(start.build())).hasMessageContaining("no node has files in data");
+        services.start(start.setForce(true).build());
+        assertThat(lab.cluster.service("shop_db").hasStopped()).isFalse();
     }
 
     @Test
