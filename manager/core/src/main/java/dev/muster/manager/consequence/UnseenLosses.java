@@ -70,13 +70,15 @@ public final class UnseenLosses {
                 .forEach(loss -> kept.put(id(loss.getConsequence()), loss));
         for (var loss : unseen) {
             if (holds(after, loss) && StateBounds.room(state) > 0) {
-                kept.putIfAbsent(
+                kept.merge(
                         id(loss),
                         UnseenLoss.newBuilder()
                                 .setConsequence(loss.toBuilder().setText(AuditText.shortened(loss.getText())))
                                 .setAt(Timestamps.of(changes.at()))
                                 .setCause(cause.apply(loss.getService()))
-                                .build());
+                                .build(),
+                        // Each further cut holds the backups again.
+                        (first, next) -> loss.getType() == Consequence.Type.FEWER_BACKUPS ? next : first);
             }
         }
         store(

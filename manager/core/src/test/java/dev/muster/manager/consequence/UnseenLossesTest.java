@@ -26,12 +26,14 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UnseenLossesTest {
@@ -128,7 +130,7 @@ class UnseenLossesTest {
 
         assertThat(send(UpdateServiceRequest.newBuilder().setRollback(true)).getWarningsList())
                 .containsExactly("db starts on another volume (data) at /data, and no longer sees the data in new");
-        assertThat(warnings()).singleElement().asString().startsWith("new is no longer used by db.");
+        assertThat(warnings()).singleElement().asString().startsWith("new is no longer used by the service db.");
     }
 
     @ParameterizedTest
@@ -218,6 +220,32 @@ class UnseenLossesTest {
         assertThat(warnings()).singleElement().asString().startsWith("data keeps fewer backups.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 7", "true, 0"})
+    void aShorterRetentionWaitsForTheDismissalOrForAWeek(boolean dismissed, int days) {
+        var home = storage.task("db").getNodeId();
+        update(database("data", Map.of("muster.backup", "@daily", "muster.backup.keep", "last=1")), false);
+        if (dismissed) {
+            control.status()
+                    .dismiss(DismissProblemRequest.newBuilder().setName("data").build());
+        }
+        var held = new ArrayList<Boolean>();
+
+        for (int hours = 0; hours < 9 * 24; hours += 12) {
+            storage.run(Duration.ofHours(12));
+            while (!storage.work(home).isEmpty()) {
+                var work = storage.work(home).getFirst();
+                if (work.hasPrune()) {
+                    held.add(work.getVolumes(0).getKeepCount() == 0);
+                }
+                storage.finish(home, work, "");
+                cluster.settle();
+            }
+        }
+
+        assertThat(held.indexOf(false)).isBetween(Math.max(0, days - 1), days);
+    }
+
     @Test
     void aRestartSaysThatItEmptiesAnAnonymousVolume() {
         var task = cluster.tasks("db").getLast().toBuilder();
@@ -250,7 +278,7 @@ class UnseenLossesTest {
         update(databaseOn(mount), true);
 
         update(databaseOn(mount.clone().setSource(source + "2")), false);
-        assertThat(warnings()).singleElement().asString().startsWith(source + " is no longer used by db.");
+        assertThat(warnings()).singleElement().asString().startsWith(source + " is no longer used by the service db.");
         update(databaseOn(mount), true);
         assertThat(warnings()).isEmpty();
 

@@ -127,7 +127,7 @@ public final class StorageCluster {
     }
 
     /** The work that a node can finish, after it has checked that tasks can start. */
-    List<StorageWork> work(String nodeId) {
+    public List<StorageWork> work(String nodeId) {
         Works.of(state(), nodeId).stream().filter(StorageWork::hasPrepare).forEach(work -> {
             finish(nodeId, work, cannotStart);
             simulation.settle();
@@ -137,7 +137,7 @@ public final class StorageCluster {
                 .toList();
     }
 
-    void finish(String nodeId, StorageWork work, String error) {
+    public void finish(String nodeId, StorageWork work, String error) {
         var report = StorageReport.newBuilder().setWorkId(work.getId()).setError(error);
         work.getVolumesList()
                 .forEach(volume -> report.putBackups(

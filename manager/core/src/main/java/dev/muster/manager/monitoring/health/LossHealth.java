@@ -5,6 +5,8 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.UnseenLoss;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.Retention;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** The warnings about protection of data that a change has ended without telling anybody. Pure. */
@@ -26,10 +28,13 @@ final class LossHealth {
                         unseen,
                         "keeps fewer backups",
                         "",
-                        "Raise its label muster.backup.keep again before the others are deleted. Then dismiss this warning");
+                        "The others are deleted when you dismiss this warning, or after "
+                                + Retention.heldUntil(unseen).truncatedTo(ChronoUnit.SECONDS)
+                                + ". To keep them, first raise its label muster.backup.keep again");
             case EMPTY_VOLUME ->
                 problem(unseen, "lacks its earlier data", ": " + loss.getText(), "Restore it, or promote a copy");
-            default -> problem(unseen, "is no longer used by " + service, ": " + loss.getText(), "Mount it again");
+            default ->
+                problem(unseen, "is no longer used by the service " + service, ": " + loss.getText(), "Mount it again");
         };
     }
 

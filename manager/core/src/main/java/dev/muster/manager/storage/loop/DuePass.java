@@ -24,6 +24,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Destinations;
 import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.Retention;
 import dev.muster.manager.storage.VolumeGroup;
 import java.time.Duration;
 import java.time.Instant;
@@ -374,10 +375,12 @@ final class DuePass {
                         List.of()));
     }
 
-    /** For a day after a restore or a promotion all backups stay:  they may have writes that later ones lack. */
+    /** For a day after a restore or a promotion all backups stay: they may have writes that later ones lack. */
     private Volume forPruning(Volume volume) {
         boolean recent = volume.getGeneration() > 1
                 && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
-        return recent ? volume.toBuilder().clearPolicy().build() : volume;
+        return recent || Retention.isHeld(state, volume.getName(), now)
+                ? volume.toBuilder().clearPolicy().build()
+                : volume;
     }
 }
