@@ -64,6 +64,13 @@ final class MountConsequences {
 
     private Optional<Consequence> updated(ServiceChange change, Mounted old, List<Mounted> all) {
         var now = all.stream().filter(old::isReplacedBy).findFirst();
+        if (now.filter(old::isRedefinedBy).isPresent()) {
+            return Optional.of(change.loss(
+                    Consequence.Type.LESS_PROTECTED,
+                    old.name(),
+                    change.name() + " gets other options for " + old.name()
+                            + ", so it cannot start on a node that has the volume with the earlier ones"));
+        }
         if (now.isPresent() && now.get().data().equals(old.data())) {
             var text = change.name() + " may start on another node, where " + old.name() + " is empty";
             return Optional.of(change.loss(Consequence.Type.LESS_PROTECTED, old.name(), text))
@@ -157,9 +164,8 @@ final class MountConsequences {
                                 + " has other data at " + data.mount().getTarget()));
     }
 
-    private static Optional<String> program(Service service) {
-        return ImageReference.find(service.getSpec().getTask().getContainer().getImage())
-                .map(ImageReference::familiarName);
+    private static String program(Service service) {
+        return ImageReference.nameOf(service.getSpec().getTask().getContainer().getImage());
     }
 
     private Optional<String> lostHome(String name) {

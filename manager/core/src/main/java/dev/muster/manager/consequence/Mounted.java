@@ -74,6 +74,16 @@ record Mounted(String name, long slot, Mount mount) {
                 && (slot == other.slot || !other.mount.getSource().contains("{{"));
     }
 
+    /** Whether the other asks for a volume of this name that a node with this one would refuse. */
+    boolean isRedefinedBy(Mounted other) {
+        var was = mount.getVolume().getDriver();
+        var now = other.mount.getVolume().getDriver();
+        return name.equals(other.name)
+                && was.getOptionsCount() > 0
+                && now.getOptionsCount() > 0
+                && !was.getOptionsMap().equals(now.getOptionsMap());
+    }
+
     /** With the subpath. */
     String data() {
         return name + subpath("/");

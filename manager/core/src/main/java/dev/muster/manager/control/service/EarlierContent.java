@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The secrets, configs and image of a spec that a service had before. A name may mean other content today, so going
@@ -67,13 +68,17 @@ public record EarlierContent(ClusterState state, ServiceSpec target) {
                             + "; the newest is "
                             + UsedPayload.version(newest)));
         }
-        boolean byName = ImageReference.find(image(target))
-                .filter(name -> name.digest().isEmpty() && !name.isId())
-                .isPresent();
-        if (byName && changesImage() && !isReplacedBuild()) {
-            notes.add("image " + image(target) + " has no recorded digest, so " + Names.of(target)
-                    + " gets what that name means today");
-        }
+        var steps =
+                service().stream().flatMap(one -> HookImages.of(one.getSpec())).toList();
+        Stream.concat(
+                        Stream.of(image(target)).filter(_ -> changesImage() && !isReplacedBuild()),
+                        HookImages.of(target).filter(image -> !steps.contains(image)))
+                .filter(image -> ImageReference.find(image)
+                        .filter(name -> name.digest().isEmpty() && !name.isId())
+                        .isPresent())
+                .distinct()
+                .forEach(image -> notes.add("image " + image + " has no recorded digest, so " + Names.of(target)
+                        + " gets what that name means today"));
         return notes;
     }
 

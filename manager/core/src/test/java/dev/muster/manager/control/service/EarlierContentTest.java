@@ -231,11 +231,20 @@ class EarlierContentTest {
 
     @Test
     void anImageWithoutADigestIsSaidToBeTodays() {
-        fixture.service(spec("s_web", "app:1"));
+        var first = spec("s_web", "app:1");
+        first.getTaskBuilder()
+                .getContainerBuilder()
+                .getHooksBuilder()
+                .addPreStartBuilder()
+                .setImage("tool:1")
+                .addCommand("run");
+        fixture.service(first);
         send(request().setSpec(spec("s_web", "app:2")));
 
         assertThat(send(back(0)))
-                .containsExactly("image app:1 has no recorded digest, so s_web gets what that name means today");
+                .containsExactly(
+                        "image app:1 has no recorded digest, so s_web gets what that name means today",
+                        "image tool:1 has no recorded digest, so s_web gets what that name means today");
     }
 
     @Test
