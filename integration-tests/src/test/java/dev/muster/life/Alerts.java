@@ -29,7 +29,11 @@ final class Alerts {
             "(\\d+) (Resolved: )?(?:No longer failing: )?((?:Node|Service|Route|Stack|Volume) \\S+|\\S+ \\S+).*");
 
     /** A line that the receiver has got, at a second since 1970. */
-    private record Message(long at, boolean resolves, String subject, String text) {}
+    private record Message(long at, boolean resolves, String subject, String text) {
+        boolean isLoss() {
+            return text.matches(".*Volume \\S+ (is no longer backed up|no longer has a standby copy).*");
+        }
+    }
 
     private final Life life;
     private final Outside outside;
@@ -58,7 +62,17 @@ final class Alerts {
         causes.add("");
     }
 
+    /** The messages about lost protection. */
+    List<String> losses() {
+        return allMessages().stream().filter(Message::isLoss).map(Message::text).toList();
+    }
+
+    /** Those that have to be resolved. */
     private List<Message> messages() {
+        return allMessages().stream().filter(message -> !message.isLoss()).toList();
+    }
+
+    private List<Message> allMessages() {
         // The items of a list belong to the line before them.
         return String.join("\n", outside.notifications(""))
                 .replaceAll("\n\\d+ - ", " - ")
@@ -216,6 +230,7 @@ final class Alerts {
                     .as("what was never resolved")
                     .allMatch(subject -> resolved.contains(subject));
         });
+        assertThat(losses()).noneMatch(text -> text.contains("Resolved: "));
         life.type("muster swarm update --notify '' && muster secret rm chat").ok();
     }
 }

@@ -23,6 +23,8 @@ enum EventKind {
     STACK_GOES_BACK,
     /** The worker is cut from the leader, and its containerd hangs meanwhile. */
     WORKER_FAILS_IN_PART,
+    /** Docker's client ends the ledger's backups, and services go back to an earlier secret: see {@link Losses}. */
+    CHANGES_TAKE_AWAY,
     /** One of the {@link LedgerEvents}. A round has as many as there are. */
     LEDGER
 }

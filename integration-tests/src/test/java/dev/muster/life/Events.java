@@ -21,7 +21,11 @@ final class Events {
 
     /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
     private static final Set<EventKind> LAST_OF_ROUND = EnumSet.of(
-            EventKind.ROUTE_IS_RENAMED, EventKind.STACK_GOES_BACK, EventKind.WORKER_FAILS_IN_PART, EventKind.LEDGER);
+            EventKind.ROUTE_IS_RENAMED,
+            EventKind.STACK_GOES_BACK,
+            EventKind.WORKER_FAILS_IN_PART,
+            EventKind.LEDGER,
+            EventKind.CHANGES_TAKE_AWAY);
 
     /** A third of the ledger's kinds, because these events take longest. */
     private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 3;
@@ -75,6 +79,7 @@ final class Events {
             round.addAll(
                     0, List.of(EventKind.WORKER_FAILS_IN_PART, EventKind.STACK_GOES_BACK, EventKind.ROUTE_IS_RENAMED));
             round.addAll(0, Collections.nCopies(OF_LEDGER, EventKind.LEDGER));
+            round.addFirst(EventKind.CHANGES_TAKE_AWAY);
         }
         EventKind kind = round.removeLast();
         boolean overlaps = overlapping.contains(kind);
@@ -86,7 +91,7 @@ final class Events {
         waits = settled && !overlaps;
         apply(kind);
         settled = false;
-        if (!overlaps && (kind != EventKind.LEDGER || round.isEmpty())) {
+        if (!overlaps && kind != EventKind.LEDGER) {
             settle();
         }
     }
@@ -118,6 +123,12 @@ final class Events {
             case ROUTE_IS_RENAMED -> renameRoute();
             case STACK_GOES_BACK -> followAndRollBack();
             case WORKER_FAILS_IN_PART -> new FailingWorker(life).failAndRecover();
+            case CHANGES_TAKE_AWAY -> {
+                restoreHosts();
+                touchAll();
+                new Losses(life).endBackupsUnseen();
+                new Losses(life).goBackToSecret();
+            }
             case LEDGER -> {
                 touched.addAll(List.of(Service.values()));
                 life.alerts.disturbed();
