@@ -46,12 +46,18 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
                                     volume.getName(),
                                     volume.getPolicy().getSlot())
                             .ifPresent(policy -> asked.put(volume.getName(), policy)));
-            // A first policy may keep fewer of the backups that were made by hand.
-            var first = askedBy(change.after()).keySet();
-            Mounted.by(change.before()).stream()
-                    .map(Mounted::name)
-                    .filter(first::contains)
-                    .forEach(name -> asked.computeIfAbsent(name, _ -> inForce(before, name)));
+            // A first policy may keep fewer of the backups that were made by hand, or under an earlier policy.
+            var mounted =
+                    Mounted.by(change.before()).stream().map(Mounted::name).toList();
+            for (var name : askedBy(change.after()).keySet()) {
+                var old = inForce(before, name);
+                var former = formerKeep(name);
+                if (old.getKeepCount() == 0 && !former.isEmpty()) {
+                    asked.putIfAbsent(name, old.toBuilder().putAllKeep(former).build());
+                } else if (mounted.contains(name)) {
+                    asked.putIfAbsent(name, old);
+                }
+            }
             asked.forEach((name, policy) -> {
                 var now = recorded(after, name)
                         .or(() -> policy(change.after(), name, policy.getSlot()))
@@ -61,6 +67,15 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
             });
         }
         return found;
+    }
+
+    /** A record still has the policy of a service that was removed a moment ago. */
+    private Map<String, Integer> formerKeep(String name) {
+        return VolumeRecords.named(before, name)
+                .filter(volume -> volume.getBackupsCount() > 0)
+                .map(volume -> volume.hasPolicy() ? volume.getPolicy().getKeepMap() : volume.getFormerKeepMap())
+                .findFirst()
+                .orElse(Map.of());
     }
 
     private static List<Consequence> between(ServiceChange change, String name, VolumePolicy old, VolumePolicy now) {

@@ -221,6 +221,31 @@ class UnseenLossesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, yearly=9, 0", "false, yearly=1, 1", "true, yearly=9, 0", "true, yearly=1, 1"})
+    void aPolicyThatReturnsIsComparedWithTheFormerOne(boolean removed, String keep, int fewer) {
+        var home = storage.task("db").getNodeId();
+        update(database("data", Map.of("muster.backup", "@hourly", "muster.backup.keep", "yearly=9")), true);
+        storage.run(Duration.ofHours(1));
+        storage.finish(home, storage.work(home).getFirst(), "");
+        cluster.settle();
+        assertThat(cluster.state().volumes().get("data").getBackupsCount()).isOne();
+        var next = database("data", Map.of("muster.backup", "@hourly", "muster.backup.keep", keep));
+
+        if (removed) {
+            control.services()
+                    .remove(RemoveServiceRequest.newBuilder().setId("db").build());
+            storage.run(Duration.ofMinutes(1));
+            control.services()
+                    .create(CreateServiceRequest.newBuilder().setSpec(next).build());
+        } else {
+            update(database("data", Map.of()), false);
+            update(next, false);
+        }
+
+        assertThat(warnings()).hasSize(fewer).allMatch(text -> text.startsWith("data keeps fewer backups."));
+    }
+
+    @ParameterizedTest
     @CsvSource({"false, 7", "true, 0"})
     void aShorterRetentionWaitsForTheDismissalOrForAWeek(boolean dismissed, int days) {
         var home = storage.task("db").getNodeId();

@@ -27,10 +27,9 @@ final class LossHealth {
                 problem(
                         unseen,
                         "keeps fewer backups",
-                        "",
-                        "The others are deleted when you dismiss this warning, or after "
-                                + Retention.heldUntil(unseen).truncatedTo(ChronoUnit.SECONDS)
-                                + ". To keep them, first raise its label muster.backup.keep again");
+                        ". The others are deleted when this warning is dismissed, or after "
+                                + Retention.heldUntil(unseen).truncatedTo(ChronoUnit.SECONDS),
+                        "To keep them, first raise its label muster.backup.keep again");
             case EMPTY_VOLUME ->
                 problem(unseen, "lacks its earlier data", ": " + loss.getText(), "Restore it, or promote a copy");
             default ->

@@ -1,6 +1,7 @@
 package dev.muster.manager.storage.loop;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
@@ -87,7 +88,13 @@ final class RecordPolicies {
             next.getStandbyBuilder().clearUnwantedSince();
         }
         var since = volume.hasPolicy() ? volume.getPolicy().getSince() : Timestamps.of(now);
-        wanted.ifPresentOrElse(policy -> next.setPolicy(policy.toBuilder().setSince(since)), next::clearPolicy);
+        if (wanted.isPresent()) {
+            next.setPolicy(wanted.get().toBuilder().setSince(since)).clearFormerKeep();
+        } else if (state.featureLevel() >= FeatureLevel.V0_3_0) {
+            next.clearPolicy().putAllFormerKeep(volume.getPolicy().getKeepMap());
+        } else {
+            next.clearPolicy();
+        }
         return next.build();
     }
 
