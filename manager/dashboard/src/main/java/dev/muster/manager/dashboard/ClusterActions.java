@@ -18,6 +18,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
@@ -38,10 +39,9 @@ record ClusterActions(Calls calls) {
     }
 
     private Done dismiss(Form form) {
-        calls.call(
-                HealthCalls.dismissProblem(),
-                DismissProblemRequest.newBuilder().setName(form.text("name")).build());
-        return new Done("The problem is dismissed.");
+        var request = DismissProblemRequest.newBuilder().setName(form.text("name"));
+        var all = calls.call(HealthCalls.dismissProblem(), request.build()).getDismissedList();
+        return new Done("Dismissed: " + Words.join(all, problem -> problem.getName() + " " + problem.getText()) + ".");
     }
 
     private GetClusterResponse cluster() {
