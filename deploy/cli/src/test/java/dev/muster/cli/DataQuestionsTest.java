@@ -32,6 +32,7 @@ class DataQuestionsTest {
                         StorageCalls.promoteVolume(),
                         StorageCalls.adoptVolume(),
                         StorageCalls.forgetVolume(),
+                        StorageCalls.removeBackupTarget(),
                         ControlCalls.removeNode(),
                         NodeCalls.init(),
                         NodeCalls.leave(),
@@ -43,7 +44,7 @@ class DataQuestionsTest {
                         message("operations { type: RESTORE } warnings: 'db loses 3 hours'", StorageResponse.class))
                 .on(ControlCalls.getNode(), message("node { id: 'n2' }", GetNodeResponse.class))
                 .on(StorageCalls.listStorage(), message("""
-                    volumes { name: 'db' home: 'n1' } volumes { name: 'moved' home: 'n2' }
+                    volumes { name: 'db' home: 'n1' policy { schedule: '@daily' } } volumes { name: 'moved' home: 'n2' }
                     leaving { removal: 'tasks start with empty volumes' }""", ListStorageResponse.class));
     }
 
@@ -59,6 +60,7 @@ class DataQuestionsTest {
         volume adopt db host2          | 1 | db loses 3 hours
         volume forget db               | 1 | db loses 3 hours
         volume rm db                   | 1 | volume db on host1, which is its newest. It has no backup.
+        backup target --rm             | 1 | ! db is no longer backed up
         node rm host2                  | 1 | tasks start with empty volumes
         swarm leave --force            | 1 | host1 is the only manager
         swarm init --force-new-cluster | 2 | The other managers (10.0.0.2:2377) are taken out

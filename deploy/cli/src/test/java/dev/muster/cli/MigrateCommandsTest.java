@@ -274,6 +274,16 @@ class MigrateCommandsTest {
     }
 
     @Test
+    void goingBackStopsWaitingForALostHostAfterTheTimeout() {
+        steps("step: RETURNING_VOLUMES waiting: 'node b is down' timeout {seconds: 60} since {seconds: 1}");
+
+        Run run = daemon.run("migrate back -y");
+
+        assertThat(run.status()).isOne();
+        assertThat(run.err()).contains("docs has waited for 1 min", "node b is down. The cluster keeps trying");
+    }
+
+    @Test
     void adviceForTheRealDockerIsNotTurnedIntoACommandOfMuster() {
         daemon.refuse(MigrationCalls.back(), 400, "failed_precondition", "run `docker volume rm data` there");
 

@@ -103,7 +103,6 @@ final class ServiceScale {
                 ControlCalls.updateService(),
                 request.toBuilder().setShowsConsequences(true).build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
-
         response.getWarningsList().forEach(invocation::warn);
         return service;
     }

@@ -141,7 +141,6 @@ final class ServiceUpdateCommand {
                 ControlCalls.updateService(),
                 request.toBuilder().setShowsConsequences(true).build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
-
         response.getWarningsList().forEach(invocation::warn);
         return response.getService();
     }
