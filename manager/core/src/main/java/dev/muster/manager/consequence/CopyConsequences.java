@@ -13,6 +13,7 @@ import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.storage.Retention;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,13 +83,12 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
         var found = new ArrayList<Consequence>();
         if (!old.getSchedule().isEmpty() && now.getSchedule().isEmpty()) {
             found.add(change.loss(Consequence.Type.BACKUPS_END, name, name + " is no longer backed up"));
-        } else if (now.getKeepCount() > 0
-                && kept(old).entrySet().stream()
-                        .anyMatch(period -> now.getKeepOrDefault(period.getKey(), 0) < period.getValue())) {
-            found.add(change.loss(
-                    Consequence.Type.FEWER_BACKUPS,
-                    name,
-                    name + " keeps fewer backups, and the others will be deleted"));
+        } else if (now.getKeepCount() > 0 && Retention.keepsFewer(now.getKeepMap(), kept(old))) {
+            var text = name + " keeps fewer backups, and the others will be deleted: "
+                    + Retention.text(now.getKeepMap()) + " instead of " + Retention.text(kept(old));
+            found.add(change.loss(Consequence.Type.FEWER_BACKUPS, name, text).toBuilder()
+                    .putAllKeep(kept(old))
+                    .build());
         }
         if (old.hasStandby() && !now.hasStandby()) {
             found.add(change.loss(Consequence.Type.STANDBY_ENDS, name, name + " no longer has a standby copy"));

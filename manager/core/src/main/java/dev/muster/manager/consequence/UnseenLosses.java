@@ -14,6 +14,7 @@ import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.manager.storage.Retention;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
@@ -77,8 +78,7 @@ public final class UnseenLosses {
                                 .setAt(Timestamps.of(changes.at()))
                                 .setCause(cause.apply(loss.getService()))
                                 .build(),
-                        // Each further cut holds the backups again.
-                        (first, next) -> loss.getType() == Consequence.Type.FEWER_BACKUPS ? next : first);
+                        UnseenLosses::again);
             }
         }
         store(
@@ -87,6 +87,19 @@ public final class UnseenLosses {
                 kept.values().stream()
                         .skip(Math.max(0, kept.size() - MAX_LOSSES))
                         .toList());
+    }
+
+    /** A further cut of a retention holds the backups anew, and ends only when both cuts are undone. */
+    private static UnseenLoss again(UnseenLoss first, UnseenLoss next) {
+        if (first.getConsequence().getType() != Consequence.Type.FEWER_BACKUPS) {
+            return first;
+        }
+        var both = next.toBuilder();
+        var loss = both.getConsequenceBuilder();
+        first.getConsequence()
+                .getKeepMap()
+                .forEach((period, count) -> loss.putKeep(period, Math.max(count, loss.getKeepOrDefault(period, 0))));
+        return both.build();
     }
 
     /** Drops those with these {@link #id}s. */
@@ -118,7 +131,10 @@ public final class UnseenLosses {
             case BACKUPS_END ->
                 hasData(state, name)
                         && CopyConsequences.inForce(state, name).getSchedule().isEmpty();
-            case FEWER_BACKUPS -> hasData(state, name);
+            case FEWER_BACKUPS ->
+                hasData(state, name)
+                        && Retention.keepsFewer(
+                                CopyConsequences.inForce(state, name).getKeepMap(), loss.getKeepMap());
             case STANDBY_ENDS ->
                 hasData(state, name) && !CopyConsequences.inForce(state, name).hasStandby();
             case OTHER_DATA ->

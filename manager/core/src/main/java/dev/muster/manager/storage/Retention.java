@@ -6,13 +6,28 @@ import dev.muster.api.UnseenLoss;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** A shorter retention of which nobody was told deletes nothing until its warning is dismissed, or is old. Pure. */
+/**
+ * How many backups a policy keeps, by period. A shorter retention of which nobody was told deletes nothing until its
+ * warning is dismissed, or is old. Pure.
+ */
 public final class Retention {
     /** Without a limit, a warning that nobody reads would fill the backup target. */
     private static final Duration HOLD = Duration.ofDays(7);
 
     private Retention() {}
+
+    public static boolean keepsFewer(Map<String, Integer> now, Map<String, Integer> before) {
+        return before.entrySet().stream().anyMatch(period -> now.getOrDefault(period.getKey(), 0) < period.getValue());
+    }
+
+    /** As a label has it. */
+    public static String text(Map<String, Integer> keep) {
+        return new TreeMap<>(keep).entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
 
     public static Instant heldUntil(UnseenLoss fewerBackups) {
         return Timestamps.instant(fewerBackups.getAt()).plus(HOLD);

@@ -214,10 +214,17 @@ class UnseenLossesTest {
     }
 
     @Test
-    void keepingFewerBackupsLeavesAWarning() {
-        update(database("data", Map.of("muster.backup", "@yearly", "muster.backup.keep", "last=1")), false);
+    void keepingFewerBackupsLeavesAWarningUntilTheFirstRetentionIsBack() {
+        var counts = new ArrayList<Integer>();
+        for (int keep : List.of(9, 5, 1, 5, 9)) {
+            update(
+                    database("data", Map.of("muster.backup", "@yearly", "muster.backup.keep", "last=" + keep)),
+                    counts.isEmpty());
+            assertThat(warnings()).allMatch(text -> text.matches("data keeps fewer backups.* was last=9\\..*"));
+            counts.add(warnings().size());
+        }
 
-        assertThat(warnings()).singleElement().asString().startsWith("data keeps fewer backups.");
+        assertThat(counts).containsExactly(0, 1, 1, 1, 0);
     }
 
     @ParameterizedTest

@@ -27,9 +27,10 @@ final class LossHealth {
                 problem(
                         unseen,
                         "keeps fewer backups",
-                        ". The others are deleted when this warning is dismissed, or after "
+                        ". Its retention was " + Retention.text(loss.getKeepMap())
+                                + ". The other backups are deleted when this warning is dismissed, or after "
                                 + Retention.heldUntil(unseen).truncatedTo(ChronoUnit.SECONDS),
-                        "To keep them, first raise its label muster.backup.keep again");
+                        "To keep them, give its label muster.backup.keep that value again");
             case EMPTY_VOLUME ->
                 problem(unseen, "lacks its earlier data", ": " + loss.getText(), "Restore it, or promote a copy");
             default ->
