@@ -7,6 +7,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
@@ -64,7 +65,9 @@ final class MountConsequences {
 
     private Optional<Consequence> updated(ServiceChange change, Mounted old, List<Mounted> all) {
         var now = all.stream().filter(old::isReplacedBy).findFirst();
-        if (now.filter(old::isRedefinedBy).isPresent()) {
+        if (now.filter(old::isRedefinedBy)
+                .filter(other -> !undoesFailedUpdate(change, other))
+                .isPresent()) {
             return Optional.of(change.loss(
                     Consequence.Type.LESS_PROTECTED,
                     old.name(),
@@ -84,6 +87,17 @@ final class MountConsequences {
         }
         return Optional.of(otherData(change, old, now))
                 .filter(_ -> old.isVolume() || old.holdsData() || now.isPresent());
+    }
+
+    private static boolean undoesFailedUpdate(ServiceChange change, Mounted now) {
+        var state = change.before().getUpdateStatus().getState();
+        return (state == UpdateStatus.State.UPDATING || state == UpdateStatus.State.PAUSED)
+                && change.before()
+                        .getPreviousSpec()
+                        .getTask()
+                        .getContainer()
+                        .getMountsList()
+                        .contains(now.mount());
     }
 
     private static boolean mayStartEmpty(Mounted mounted) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateStatus;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -106,6 +107,16 @@ class ConsequencesTest {
     void mounts(String before, String after, String expected) {
         assertThat(said(List.of(mounting("db", 1, before)), List.of(mounting("db", 1, after))))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void goingBackFromOptionsWithWhichAnUpdateHasPausedIsNoLoss() {
+        var mount = "type: VOLUME source: 'a' volume { driver { options { key: 'device' value: '%s' } } }";
+        var working = mounting("db", 1, mount.formatted(":/a"));
+        var paused = mounting("db", 1, mount.formatted(":/b")).toBuilder().setPreviousSpec(working.getSpec());
+        paused.getUpdateStatusBuilder().setState(UpdateStatus.State.PAUSED);
+
+        assertThat(said(List.of(paused.build()), List.of(working))).isEmpty();
     }
 
     @Test
