@@ -34,6 +34,8 @@ in_docker_swarm() { [ "$(docker_on "$1" info --format '{{.Swarm.LocalNodeState}}
 
 docker_nodes_are_ready() { [ "$(docker_on 1 node ls --format '{{.Status}}' | grep -c Ready)" -ge "$((managers + workers))" ]; }
 
+has_gateway_bridge() { docker_on "$1" network inspect docker_gwbridge >/dev/null 2>&1; }
+
 form_docker_swarm() {
     local i role
     in_docker_swarm 1 || docker_on 1 swarm init --advertise-addr "$(node_address 1)" >/dev/null ||
@@ -45,4 +47,8 @@ form_docker_swarm() {
             die "node-$i could not join Docker's swarm, see $(dockerd_log "$i")"
     done
     wait_until 60 docker_nodes_are_ready || die "not every node of Docker's swarm is ready: $(docker_on 1 node ls 2>&1)"
+    # Docker takes a subnet for it some time after the join, which musterd must not choose meanwhile.
+    for i in $(seq $((managers + workers))); do
+        wait_until 60 has_gateway_bridge "$i" || die "Docker on node-$i has no docker_gwbridge, see $(dockerd_log "$i")"
+    done
 }
