@@ -248,7 +248,7 @@ public final class MigrateCommands {
         invocation.print("The migration is finished. "
                 + (done.getLeftInDockerCount() > 0
                         ? "Keep Docker until you have moved or given up what is listed above. Then"
-                        : "Docker has nothing else, so you can")
+                        : "On the hosts of this swarm, Docker has nothing else, so you can")
                 + " replace it on each host:\n"
                 + "  docker swarm leave --force\n  apt install ./muster-docker_*.deb");
     }

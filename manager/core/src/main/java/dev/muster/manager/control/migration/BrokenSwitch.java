@@ -7,6 +7,7 @@ import dev.muster.api.Migration.Step;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.Replicas;
+import dev.muster.api.Task;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.request.StackCheck;
@@ -15,8 +16,10 @@ import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Says how to start a group by hand that is forgotten in the middle of its switch. The hosts know where its data is. */
 record BrokenSwitch(SwarmHosts hosts, Migration group) {
@@ -39,7 +42,7 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
         return lines;
     }
 
-    private static String startInDocker(MigratedService service) {
+    private String startInDocker(MigratedService service) {
         var spec = service.getSpec();
         var stack = spec.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
         var command = new StringBuilder("docker service update"
@@ -48,9 +51,23 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
                 + (stack.isEmpty() ? "" : " --label-add " + StackCheck.NAMESPACE_LABEL + "=" + stack));
         new TreeMap<>(service.getKeptVolumesMap())
                 .forEach((target, volume) -> command.append(" --mount-add src=" + volume + ",dst=" + target));
-        boolean hasHome = SwarmGroups.isSingle(spec) && SwarmGroups.hasData(spec);
-        return "To start " + Names.of(spec) + " in Docker" + (hasHome ? ", on the HOST with its files" : "") + ": `"
-                + command + (hasHome ? " --constraint-add node.hostname==HOST " : " ") + Names.of(spec) + "`";
+        if (SwarmGroups.isSingle(spec) && SwarmGroups.hasData(spec)) {
+            home(service).ifPresent(host -> command.append(" --constraint-add node.hostname==" + host.getHostname()));
+        }
+        return "To start " + Names.of(spec) + " in Docker: `" + command + " " + Names.of(spec) + "`";
+    }
+
+    /** The host with the data of a single task. */
+    private Optional<MigrationHost> home(MigratedService service) {
+        var volumes = SwarmGroups.volumes(service.getSpec()).toList();
+        return Stream.concat(
+                        group.getVolumesList().stream()
+                                .filter(volume -> volume.getSingle() && volumes.contains(volume.getName()))
+                                .flatMap(volume -> volume.getNodeIdsList().stream()),
+                        service.getTasksList().stream().map(Task::getNodeId))
+                .flatMap(id -> group.getHostsList().stream()
+                        .filter(host -> host.getNodeId().equals(id)))
+                .findFirst();
     }
 
     private List<String> places(MigrationHost host, List<String> names) {

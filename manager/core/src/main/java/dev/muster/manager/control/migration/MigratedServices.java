@@ -98,13 +98,14 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
 
     /** From now on, the swarm's stack files lack these volumes. */
     void rememberKeptVolumes(Migration migration) {
-        var cluster = Lookup.cluster(state).toBuilder();
+        var before = Lookup.cluster(changes.appliedTo(state));
+        var cluster = before.toBuilder();
         for (var migrated : migration.getServicesList()) {
             migrated.getKeptVolumesMap()
                     .forEach((target, volume) ->
                             cluster.putKeptVolumes(KeptMounts.key(Names.of(migrated.getSpec()), target), volume));
         }
-        if (!cluster.build().equals(Lookup.cluster(state))) {
+        if (!cluster.build().equals(before)) {
             changes.update(cluster.build());
         }
     }
@@ -167,9 +168,17 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
         each(migration, service -> service.setPortsHeld(held));
     }
 
-    /** The ports of a stopped service stay held until it starts, because they would refuse Docker's clients. */
-    void releaseStarted(Migration migration) {
+    /** For a forced finish. The ports of a stopped service stay held, because they would refuse Docker's clients. */
+    void leave(Migration migration) {
         each(migration, service -> service.setPortsHeld(service.getPortsHeld() && service.hasStopped()));
+        if (!migration.getServices(0).getServiceId().isEmpty()) {
+            rememberKeptVolumes(migration);
+            var now = changes.appliedTo(state);
+            var cluster = Lookup.cluster(now).toBuilder().clearLeftServices();
+            Migrations.left(now).forEach(service -> cluster.addLeftServices(service.getId()));
+            migration.getServicesList().forEach(migrated -> cluster.addLeftServices(migrated.getServiceId()));
+            changes.update(cluster.build());
+        }
     }
 
     void remove(Migration migration) {

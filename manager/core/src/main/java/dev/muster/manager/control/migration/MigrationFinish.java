@@ -69,7 +69,7 @@ public record MigrationFinish(
                         .flatMap(one -> Migrations.named(now, one.getId()).stream())
                         .toList()) {
                     if (Migrations.isUnderWay(group)) {
-                        new MigratedServices(now, changes, random).releaseStarted(group);
+                        new MigratedServices(now, changes, random).leave(group);
                     }
                     changes.delete(group);
                 }
@@ -112,7 +112,7 @@ public record MigrationFinish(
         var guards = SwarmWatch.writers(group);
         if (!guards.isEmpty()) {
             notes.add("Docker can still reach the data of " + Words.join(guards, one -> Names.of(one.getSpec()))
-                    + ". So each stays in the swarm, stopped, and makes a forgotten deploy there fail. Muster keeps"
+                    + ". So each stays in the swarm, stopped, and makes a forgotten deploy there fail, which may have created other services by then. Muster keeps"
                     + " watching for a second writer until the swarm is gone");
         }
         return notes;

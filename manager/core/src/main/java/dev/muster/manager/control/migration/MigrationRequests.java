@@ -19,8 +19,12 @@ import java.util.random.RandomGenerator;
 
 /** Lists migrations, and sends groups back. Any thread. */
 public record MigrationRequests(Transactions transactions, NodeChannel nodes, RandomGenerator random) {
+    /** Has the finished groups only while their watch has something to report. */
     public MigrationsResponse list() {
-        return Migrations.shown(Migrations.open(transactions.read()), List.of());
+        var groups = Migrations.all(transactions.read()).stream()
+                .filter(group -> !group.getId().equals(Migrations.FINISHED)
+                        || !(group.getWarning() + group.getUnwatched()).isEmpty());
+        return Migrations.shown(groups.toList(), List.of());
     }
 
     /** Also interrupts a move. */

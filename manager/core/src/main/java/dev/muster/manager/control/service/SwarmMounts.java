@@ -66,7 +66,7 @@ public final class SwarmMounts {
         if (!missing.isEmpty() && !withoutData) {
             throw ControlFailure.precondition("no node has files in " + Words.list(missing) + ", so " + name
                     + " would start empty. Its migration was ended early, and the files may still be in Docker. Start it"
-                    + " there, or stop it there and copy them, as under \"Move a stack by hand\" in the manual. To start"
+                    + " there, or stop it there and copy them, as under \"Move a stack by hand\" in the manual. Nodes report new files within seconds. To start"
                     + " it empty: muster service start --force " + name);
         }
     }

@@ -4,6 +4,8 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The groups whose move from Docker Swarm has failed or is stuck, or that run in both clusters. Pure. */
 final class MigrationHealth {
@@ -20,9 +23,20 @@ final class MigrationHealth {
     private MigrationHealth() {}
 
     static List<HealthProblem> all(ClusterState state, Instant now) {
-        return Migrations.all(state).stream()
-                .flatMap(group -> of(state, group, now).stream())
+        return Stream.concat(
+                        Migrations.all(state).stream().flatMap(group -> of(state, group, now).stream()),
+                        Migrations.left(state).stream().map(MigrationHealth::left))
                 .toList();
+    }
+
+    private static HealthProblem left(Service service) {
+        var name = Names.of(service);
+        var since = service.getStopped().getAt();
+        return Problems.of(Topic.MIGRATION, service.getId(), Mark.WARN, since, name, "may run in neither cluster")
+                .setWhy("Its migration was ended with --force before it started in Muster. Its files may be in Docker.")
+                .setFix("If it is to run in Muster, and does not in Docker: muster service start " + name
+                        + ". Once it runs in Docker: muster service rm " + name)
+                .build();
     }
 
     private static Optional<HealthProblem> of(ClusterState state, Migration group, Instant now) {

@@ -10,11 +10,13 @@ import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Migration.Step;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.KeptMounts;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;
@@ -97,7 +99,7 @@ class AfterTheMoveTest {
 
         watch.stopWriters(lab.group(Migrations.FINISHED));
         assertThat(swarm.killed).containsOnly("shop_wiki@node1");
-        assertThat(lab.requests.list().getMigrationsList()).isEmpty();
+        assertThat(lab.requests.list().getMigrationsList()).hasSize(1);
         lab.cluster
                 .control()
                 .status()
@@ -106,6 +108,7 @@ class AfterTheMoveTest {
                         .build());
         watch.endWithSwarm(lab.group(Migrations.FINISHED));
         assertThat(Migrations.all(lab.cluster.state())).hasSize(1);
+        assertThat(lab.requests.list().getMigrationsList()).isEmpty();
         swarm.left = true;
         watch.endWithSwarm(lab.group(Migrations.FINISHED));
 
@@ -181,12 +184,32 @@ class AfterTheMoveTest {
         var services = lab.cluster.control().services();
 
         assertThat(lab.finish.finish(FINISH.toBuilder().setForce(true).build()).getNotesList())
-                .anyMatch(note -> note.matches(".*--replicas 1 .*node.hostname==HOST shop_db`"))
+                .anyMatch(note -> note.matches(".*--replicas 1 .*node.hostname==node2 shop_db`"))
                 .anyMatch(note -> note.matches(".*--replicas 2 .*namespace=shop shop_web`"));
 
         assertThatThrownBy(() -> services.start(start.build())).hasMessageContaining("no node has files in data");
+        assertThat(problems()).extracting(HealthProblem::getName).containsExactlyInAnyOrder("shop_db", "shop_web");
         services.start(start.setForce(true).build());
+        assertThat(problems()).extracting(HealthProblem::getName).containsExactly("shop_web");
         assertThat(lab.cluster.service("shop_db").hasStopped()).isFalse();
+    }
+
+    @Test
+    void afterAForcedFinishADeployKeepsAFormerAnonymousVolume() {
+        var inFile = Specs.image(MigrationLab.inStack("shop_db", 1), "db");
+        swarm.add(inFile, "node1");
+        swarm.addAnonymous("shop_db", "/data", "shop_db_data_1");
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.STOPPING_SWARM);
+
+        lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+
+        assertThat(KeptMounts.kept(lab.cluster.state(), inFile.build())
+                        .getTask()
+                        .getContainer()
+                        .getMountsList())
+                .extracting(Mount::getSource)
+                .containsExactly("shop_db_data_1");
     }
 
     @Test
