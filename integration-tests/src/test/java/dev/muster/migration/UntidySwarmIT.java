@@ -52,6 +52,10 @@ class UntidySwarmIT {
     @Order(1)
     void nothingStopsWhileADifferenceIsNotAcceptedOrTheProgramWouldChange() {
         var containers = swarm.containers();
+        // The worker was powered off, and gets a new session only when its old one has ended.
+        Eventually.within(
+                Side.SOON,
+                () -> assertThat(cluster.type(1, "muster migrate plan").out()).doesNotContain("Blocked: node"));
 
         var plan = cluster.type(1, "muster migrate plan; echo exit $?").ok();
         assertThat(plan)
