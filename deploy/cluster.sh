@@ -170,16 +170,14 @@ up() {
         SECONDS=$SECONDS "$deploy/../integration-tests/images/build.sh" "$(image_cache)"
         push_images "$(image_cache)"
     fi
-    if [ "$until" != bare ]; then
-        step "musterd on each host"
-        all_nodes daemon_spawn_if_down
-    fi
     if [ -n "$docker" ]; then
         step "Docker Swarm: $(dockerd --version)"
         all_nodes dockerd_await
         form_docker_swarm
     fi
     if [ "$until" = bare ]; then return; fi
+    step "musterd on each host"
+    all_nodes daemon_spawn_if_down
     all_nodes daemon_await
     if [ "$until" = daemons ]; then return; fi
     step "swarm: $managers managers, $workers workers"
