@@ -39,7 +39,8 @@ final class ServiceStop {
                 "start",
                 "[OPTIONS] SERVICE [SERVICE...]",
                 "Start stopped services",
-                () -> ServiceScale.flags().bool("force", "Start it even if a migration has left its files in Docker"),
+                () -> ServiceScale.flags()
+                        .bool("force", "Start it even if Docker may have its data, after a broken migration"),
                 invocation -> each(
                         invocation,
                         id -> invocation.call(

@@ -68,11 +68,12 @@ final class MountConsequences {
         if (now.filter(old::isRedefinedBy)
                 .filter(other -> !undoesFailedUpdate(change, other))
                 .isPresent()) {
-            return Optional.of(change.loss(
-                    Consequence.Type.LESS_PROTECTED,
-                    old.name(),
-                    change.name() + " gets other options for " + old.name()
-                            + ", so it cannot start on a node that has the volume with the earlier ones"));
+            return Optional.of(
+                    change.loss(
+                            Consequence.Type.LESS_PROTECTED,
+                            old.name(),
+                            change.name() + " gets other options for " + old.name()
+                                    + ", so it cannot start on a node that has the volume with the earlier ones. Give it a new name"));
         }
         if (now.isPresent() && now.get().data().equals(old.data())) {
             var text = change.name() + " may start on another node, where " + old.name() + " is empty";

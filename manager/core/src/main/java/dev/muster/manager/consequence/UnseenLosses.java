@@ -37,6 +37,14 @@ public final class UnseenLosses {
                 .toList();
     }
 
+    /** Those about services that a forced finish has left, and that have not started here since. */
+    public static List<UnseenLoss> leftByMigration(ClusterState state) {
+        return state.cluster().orElse(Cluster.getDefaultInstance()).getUnseenLossesList().stream()
+                .filter(loss -> loss.getConsequence().getType() == Consequence.Type.LEFT_BY_MIGRATION
+                        && holds(state, loss.getConsequence()))
+                .toList();
+    }
+
     /** The same for a loss that happens again. */
     public static String id(Consequence loss) {
         return loss.getObject() + "/" + loss.getType();
@@ -58,9 +66,10 @@ public final class UnseenLosses {
     public static void update(
             ClusterState state, ChangeSetBuilder changes, List<Consequence> unseen, UnaryOperator<String> cause) {
         var stored = state.cluster().orElse(Cluster.getDefaultInstance()).getUnseenLossesList();
+        boolean mayEnd =
+                !stored.isEmpty() && (changes.writes(Kind.KIND_SERVICE) || changes.writes(Kind.KIND_OPERATION));
         if (state.featureLevel() < FeatureLevel.V0_3_0
-                || (stored.isEmpty() && unseen.stream().noneMatch(Consequence::getLoss))
-                || !(changes.writes(Kind.KIND_SERVICE) || changes.writes(Kind.KIND_OPERATION))) {
+                || !(mayEnd || unseen.stream().anyMatch(Consequence::getLoss))) {
             return;
         }
         var after = changes.appliedTo(state);
@@ -142,6 +151,8 @@ public final class UnseenLosses {
                         && state.serviceNamed(loss.getService()).isPresent()
                         && !mounts(state, loss, mounted -> mounted.place().equals(loss.getMount()));
             case EMPTY_VOLUME -> mounts(state, loss, _ -> true);
+            case LEFT_BY_MIGRATION ->
+                state.serviceNamed(name).stream().allMatch(own -> own.getPortsHeld() || own.getPendingDelete());
             default -> false;
         };
     }

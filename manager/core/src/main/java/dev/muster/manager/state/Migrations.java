@@ -52,15 +52,6 @@ public final class Migrations {
                 .toList();
     }
 
-    /** The services that a forced finish has left, and that have not started here since. */
-    public static List<Service> left(ClusterState state) {
-        return state.cluster().stream()
-                .flatMap(cluster -> cluster.getLeftServicesList().stream())
-                .flatMap(id -> state.service(id).stream())
-                .filter(service -> service.getPortsHeld() && !service.getPendingDelete())
-                .toList();
-    }
-
     public static Optional<Migration> named(ClusterState state, String group) {
         return state.object(new ObjectKey(Kind.KIND_MIGRATION, group)).map(Migration.class::cast);
     }

@@ -11,6 +11,7 @@ import dev.muster.api.Task;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.container.SwarmMarks;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.SwarmMounts;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.RpcFailure;
@@ -34,8 +35,11 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
                 .each(host -> places(host, volumes.on(host.getNodeId())))
                 .values()
                 .forEach(lines::addAll);
-        lines.add("Start each service in one cluster only: the one that has its volumes. In Muster, use `muster service"
-                + " start`");
+        SwarmWatch.writers(group)
+                .forEach(service -> lines.add("both clusters can reach the data of " + Names.of(service.getSpec())
+                        + " in " + Words.list(SwarmMounts.unprotected(group, service))));
+        lines.add("Start each service in one cluster only: the one that has its volumes. In Muster, "
+                + (StepOrder.isReturning(group) ? "deploy it again" : "use `muster service start`"));
         if (!BEFORE_THE_STOP.contains(group.getStep())) {
             Migrations.live(group).forEach(service -> lines.add(startInDocker(service)));
         }
@@ -52,7 +56,11 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
         new TreeMap<>(service.getKeptVolumesMap())
                 .forEach((target, volume) -> command.append(" --mount-add src=" + volume + ",dst=" + target));
         if (SwarmGroups.isSingle(spec) && SwarmGroups.hasData(spec)) {
-            home(service).ifPresent(host -> command.append(" --constraint-add node.hostname==" + host.getHostname()));
+            home(service)
+                    .map(host -> "node.hostname==" + host.getHostname())
+                    .filter(constraint ->
+                            !spec.getTask().getPlacement().getConstraintsList().contains(constraint))
+                    .ifPresent(constraint -> command.append(" --constraint-add " + constraint));
         }
         return "To start " + Names.of(spec) + " in Docker: `" + command + " " + Names.of(spec) + "`";
     }

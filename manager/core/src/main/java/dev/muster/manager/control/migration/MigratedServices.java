@@ -1,5 +1,6 @@
 package dev.muster.manager.control.migration;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.Ids;
 import dev.muster.api.JobRuns;
 import dev.muster.api.MigratedService;
@@ -15,6 +16,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
@@ -173,11 +175,13 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
         each(migration, service -> service.setPortsHeld(service.getPortsHeld() && service.hasStopped()));
         if (!migration.getServices(0).getServiceId().isEmpty()) {
             rememberKeptVolumes(migration);
-            var now = changes.appliedTo(state);
-            var cluster = Lookup.cluster(now).toBuilder().clearLeftServices();
-            Migrations.left(now).forEach(service -> cluster.addLeftServices(service.getId()));
-            migration.getServicesList().forEach(migrated -> cluster.addLeftServices(migrated.getServiceId()));
-            changes.update(cluster.build());
+            var left = Migrations.live(migration).stream()
+                    .map(migrated -> Consequence.newBuilder()
+                            .setType(Consequence.Type.LEFT_BY_MIGRATION)
+                            .setObject(Names.of(migrated.getSpec()))
+                            .setLoss(true)
+                            .build());
+            UnseenLosses.update(changes.appliedTo(state), changes, left.toList(), _ -> "a forced finish");
         }
     }
 

@@ -32,6 +32,9 @@ public record MigrationFinish(
                 .filter(group -> group.getStep() == Step.MOVED && !request.getForce())
                 .toList();
         var notes = new ArrayList<String>();
+        if (all.isEmpty() && Migrations.named(state, Migrations.FINISHED).isPresent()) {
+            notes.add("Muster still watches Docker for second writers of a finished migration. To end that, add --force");
+        }
         for (var group : all) {
             if (request.getSeenOrDefault(group.getId(), group.getStep()) != group.getStep()) {
                 throw ControlFailure.precondition("nothing has changed: group " + group.getId()

@@ -82,9 +82,10 @@ public final class KeptMounts {
         state.cluster().orElse(Cluster.getDefaultInstance()).getKeptVolumesMap().forEach((key, volume) -> {
             if (key.startsWith(prefix)
                     && requested.getAnnotations().containsLabels(StackCheck.NAMESPACE_LABEL)
-                    && !(state.nodesWithVolume(volume).isEmpty()
-                            && state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume))
-                                    .isEmpty())) {
+                    && (!state.nodesWithVolume(volume).isEmpty()
+                            || !state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume))
+                                    .isEmpty()
+                            || SwarmMounts.isLeft(state, requested))) {
                 kept.put(key.substring(prefix.length()), volume);
             }
         });

@@ -62,6 +62,7 @@ public record ServiceAdmission(
     public void require(ServiceSpec spec, Optional<Service> stored) {
         if (stored.isEmpty()) {
             SwarmMounts.requireNoWriterInSwarm(state, spec);
+            SwarmMounts.requireNotLeft(state, spec);
         }
         requireExceptListeners(spec, stored);
         PublishedPorts.requireNoListener(

@@ -11,6 +11,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
@@ -36,7 +37,11 @@ public final class SwarmMounts {
                 .filter(MigratedVolume::getMounted)
                 .map(MigratedVolume::getName)
                 .toList();
-        return service.getSpec().getTask().getContainer().getMountsList().stream()
+        return unprotected(service.getSpec(), mounted);
+    }
+
+    private static List<String> unprotected(ServiceSpec spec, List<String> mounted) {
+        return spec.getTask().getContainer().getMountsList().stream()
                 .filter(mount -> !mount.getReadOnly())
                 .filter(mount -> volume(mount)
                         .map(name -> mounted.contains(name)
@@ -49,7 +54,7 @@ public final class SwarmMounts {
     }
 
     /** For a start by hand of a service that its migration has created, but not started. */
-    static void requireArrived(ClusterState state, Service service, boolean withoutData) {
+    static void requireArrived(ClusterState state, Service service, boolean force) {
         var name = Names.of(service);
         if (Migrations.all(state).stream()
                 .flatMap(group -> group.getServicesList().stream())
@@ -57,17 +62,42 @@ public final class SwarmMounts {
             throw ControlFailure.precondition("service " + name
                     + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
         }
-        var missing = service.getSpec().getTask().getContainer().getMountsList().stream()
+        if (!force) {
+            requireOwnData(state, service.getSpec(), "muster service start --force " + name);
+        }
+    }
+
+    /** For a new service: Docker may have the data of one of its name. */
+    static void requireNotLeft(ClusterState state, ServiceSpec spec) {
+        if (isLeft(state, spec)) {
+            requireOwnData(state, spec, "muster status --dismiss " + Names.of(spec));
+        }
+    }
+
+    static boolean isLeft(ClusterState state, ServiceSpec spec) {
+        return UnseenLosses.leftByMigration(state).stream()
+                .anyMatch(loss -> loss.getConsequence().getObject().equals(Names.of(spec)));
+    }
+
+    private static void requireOwnData(ClusterState state, ServiceSpec spec, String override) {
+        var missing = spec.getTask().getContainer().getMountsList().stream()
                 .filter(HomeVolumes::isLocal)
                 .map(Mount::getSource)
                 .filter(volume -> state.nodesWithVolume(volume).isEmpty())
                 .distinct()
                 .toList();
-        if (!missing.isEmpty() && !withoutData) {
-            throw ControlFailure.precondition("no node has files in " + Words.list(missing) + ", so " + name
-                    + " would start empty. Its migration was ended early, and the files may still be in Docker. Start it"
-                    + " there, or stop it there and copy them, as under \"Move a stack by hand\" in the manual. Nodes report new files within seconds. To start"
-                    + " it empty: muster service start --force " + name);
+        var shared = unprotected(spec, List.of());
+        var cause = "the migration of " + Names.of(spec) + " was ended early, and ";
+        if (!missing.isEmpty()) {
+            throw ControlFailure.precondition(cause + "no node has files in " + Words.list(missing)
+                    + ", so it would start empty. If they are in Docker, start it there. Or stop it there, and copy them"
+                    + " as in \"Move a stack by hand\" in the manual; nodes report new files within seconds. To start it"
+                    + " empty: " + override);
+        }
+        if (!shared.isEmpty()) {
+            throw ControlFailure.precondition(cause + "Docker may run it on " + Words.list(shared)
+                    + " too. Two writers can damage that data. If `docker service ps` shows no running task: "
+                    + override);
         }
     }
 

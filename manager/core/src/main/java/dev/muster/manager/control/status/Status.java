@@ -82,9 +82,12 @@ public record Status(Transactions transactions, HealthCache health) {
                 }
             }
             services.values().forEach(changes::update);
+            var open = UnseenLosses.open(state).stream()
+                    .map(loss -> UnseenLosses.id(loss.getConsequence()))
+                    .toList();
             var losses = now.problems().stream()
-                    .filter(problem -> problem.getTopic() == Topic.LOSS
-                            && problem.getName().equals(request.getName()))
+                    .filter(problem ->
+                            open.contains(problem.getId()) && problem.getName().equals(request.getName()))
                     .toList();
             UnseenLosses.dismiss(
                     state, changes, losses.stream().map(HealthProblem::getId).toList());
@@ -92,7 +95,7 @@ public record Status(Transactions transactions, HealthCache health) {
             if (response.getDismissedCount() == 0) {
                 throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: you can"
                         + " dismiss only a rollback of a stack or service, a job that has failed for good,"
-                        + " lost protection of a volume, a second writer in Docker Swarm, or a reduced number of "
+                        + " lost protection of a volume, a second writer in Docker Swarm, a service that a migration has left, or a reduced number of "
                         + MANAGERS);
             }
             return response.build();

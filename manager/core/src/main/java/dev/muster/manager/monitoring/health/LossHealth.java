@@ -1,5 +1,6 @@
 package dev.muster.manager.monitoring.health;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.UnseenLoss;
@@ -14,7 +15,10 @@ final class LossHealth {
     private LossHealth() {}
 
     static List<HealthProblem> all(ClusterState state) {
-        return UnseenLosses.open(state).stream().map(LossHealth::problem).toList();
+        return UnseenLosses.open(state).stream()
+                .filter(loss -> loss.getConsequence().getType() != Consequence.Type.LEFT_BY_MIGRATION)
+                .map(LossHealth::problem)
+                .toList();
     }
 
     private static HealthProblem problem(UnseenLoss unseen) {

@@ -4,9 +4,9 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
-import dev.muster.api.Names;
-import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UnseenLoss;
+import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import java.time.Duration;
@@ -25,17 +25,22 @@ final class MigrationHealth {
     static List<HealthProblem> all(ClusterState state, Instant now) {
         return Stream.concat(
                         Migrations.all(state).stream().flatMap(group -> of(state, group, now).stream()),
-                        Migrations.left(state).stream().map(MigrationHealth::left))
+                        UnseenLosses.leftByMigration(state).stream().map(loss -> left(state, loss)))
                 .toList();
     }
 
-    private static HealthProblem left(Service service) {
-        var name = Names.of(service);
-        var since = service.getStopped().getAt();
-        return Problems.of(Topic.MIGRATION, service.getId(), Mark.WARN, since, name, "may run in neither cluster")
-                .setWhy("Its migration was ended with --force before it started in Muster. Its files may be in Docker.")
-                .setFix("If it is to run in Muster, and does not in Docker: muster service start " + name
-                        + ". Once it runs in Docker: muster service rm " + name)
+    private static HealthProblem left(ClusterState state, UnseenLoss loss) {
+        var name = loss.getConsequence().getObject();
+        var id = UnseenLosses.id(loss.getConsequence());
+        boolean exists =
+                state.serviceNamed(name).filter(own -> !own.getPendingDelete()).isPresent();
+        return Problems.of(Topic.MIGRATION, id, Mark.WARN, loss.getAt(), name, "may run in neither cluster")
+                .setWhy("Its migration was ended with --force. It does not run in Muster, and Docker is not watched.")
+                .setFix("If it runs in Docker, or is no longer needed: muster status --dismiss " + name
+                        + ". Otherwise, "
+                        + (exists
+                                ? "to run it in Muster: muster service start " + name
+                                : "deploy it to run it in Muster."))
                 .build();
     }
 

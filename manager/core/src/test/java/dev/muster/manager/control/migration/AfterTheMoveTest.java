@@ -9,9 +9,12 @@ import dev.muster.api.Durations;
 import dev.muster.api.FinishMigrationRequest;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
+import dev.muster.api.MigratedService;
 import dev.muster.api.Migration.Step;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.NodeState;
+import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
@@ -23,6 +26,8 @@ import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The watch for second writers, and the end of a migration. */
 class AfterTheMoveTest {
@@ -31,7 +36,7 @@ class AfterTheMoveTest {
     private final MigrationLab lab = new MigrationLab();
     private final ToySwarm swarm = lab.swarm;
 
-    private void moveWithBindMount() {
+    private void addBindMount() {
         var wiki = MigrationLab.inStack("shop_wiki", 1);
         wiki.getTaskBuilder()
                 .getContainerBuilder()
@@ -39,6 +44,10 @@ class AfterTheMoveTest {
                 .setSource("/srv/wiki")
                 .setTarget("/data");
         swarm.add(wiki, "node1");
+    }
+
+    private void moveWithBindMount() {
+        addBindMount();
         assertThat(lab.plan().getGroups(0).getNotesList())
                 .anyMatch(note -> note.startsWith("shop_wiki writes to /srv/wiki"));
         lab.moveShop();
@@ -194,6 +203,52 @@ class AfterTheMoveTest {
         assertThat(lab.cluster.service("shop_db").hasStopped()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "MOVING_VOLUMES, shop_db, no node has files in data",
+        "STOPPING_SWARM, shop_wiki, Docker may run it on /srv/wiki",
+        "STOPPING, shop_wiki, Docker may run it on /srv/wiki"
+    })
+    void aServiceThatAForcedFinishHasLeftIsCreatedAgainOnlyAfterItsDismissal(Step step, String name, String reason) {
+        addBindMount();
+        lab.shop();
+        lab.run();
+        if (step == Step.STOPPING) {
+            lab.settle();
+            lab.back(false);
+        }
+        lab.until(() -> lab.group("shop").getStep() == step);
+        var control = lab.cluster.control();
+        var again = CreateServiceRequest.newBuilder()
+                .setSpec(lab.group("shop").getServicesList().stream()
+                        .map(MigratedService::getSpec)
+                        .filter(spec -> Names.of(spec).equals(name))
+                        .findFirst()
+                        .orElseThrow());
+        again.getSpecBuilder()
+                .getTaskBuilder()
+                .clearNetworks()
+                .getContainerBuilder()
+                .clearSecrets();
+        lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+        if (step != Step.STOPPING) {
+            assertThatThrownBy(() -> control.services()
+                            .start(StartServiceRequest.newBuilder().setId(name).build()))
+                    .hasMessageContaining(reason);
+            control.services()
+                    .remove(RemoveServiceRequest.newBuilder().setId(name).build());
+        }
+        lab.cluster.run(Duration.ofMinutes(1));
+
+        assertThat(problems()).extracting(HealthProblem::getName).contains(name);
+        assertThatThrownBy(() -> control.services().create(again.build()))
+                .hasMessageContainingAll(reason, "--dismiss " + name);
+        control.status()
+                .dismiss(DismissProblemRequest.newBuilder().setName(name).build());
+        assertThat(problems()).extracting(HealthProblem::getName).hasSize(2).doesNotContain(name);
+        control.services().create(again.build());
+    }
+
     @Test
     void afterAForcedFinishADeployKeepsAFormerAnonymousVolume() {
         var inFile = Specs.image(MigrationLab.inStack("shop_db", 1), "db");
@@ -203,6 +258,11 @@ class AfterTheMoveTest {
         lab.until(() -> lab.group("shop").getStep() == Step.STOPPING_SWARM);
 
         lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+        lab.cluster
+                .control()
+                .services()
+                .remove(RemoveServiceRequest.newBuilder().setId("shop_db").build());
+        lab.cluster.run(Duration.ofMinutes(1));
 
         assertThat(KeptMounts.kept(lab.cluster.state(), inFile.build())
                         .getTask()

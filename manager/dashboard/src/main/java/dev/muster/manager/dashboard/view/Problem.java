@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.Migration;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -87,9 +86,8 @@ public record Problem(
             case MANAGERS -> model.state().managers().size() < 3 ? "managers" : "";
             case MIGRATION ->
                 Migrations.named(model.state(), problem.getId())
-                        .filter(Migration::getSecondWriter)
-                        .map(Migration::getId)
-                        .orElse("");
+                        .map(group -> group.getSecondWriter() ? group.getId() : "")
+                        .orElse(problem.getName());
             default -> "";
         };
         return new Problem(
