@@ -40,8 +40,15 @@ record BrokenSwitch(SwarmHosts hosts, Migration group) {
                         + " in " + Words.list(SwarmMounts.unprotected(group, service))));
         lines.add("Start each service in one cluster only: the one that has its volumes. In Muster, "
                 + (StepOrder.isReturning(group) ? "deploy it again" : "use `muster service start`"));
-        if (!BEFORE_THE_STOP.contains(group.getStep())) {
-            Migrations.live(group).forEach(service -> lines.add(startInDocker(service)));
+        for (var service : Migrations.live(group)) {
+            if (Migrations.service(hosts.state(), service)
+                    .filter(own -> !own.hasStopped())
+                    .isPresent()) {
+                lines.add("Muster has started " + Names.of(service.getSpec())
+                        + ", and keeps it running. Do not start it in Docker");
+            } else if (!BEFORE_THE_STOP.contains(group.getStep())) {
+                lines.add(startInDocker(service));
+            }
         }
         return lines;
     }

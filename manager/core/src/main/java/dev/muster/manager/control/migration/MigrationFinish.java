@@ -33,7 +33,8 @@ public record MigrationFinish(
                 .toList();
         var notes = new ArrayList<String>();
         if (all.isEmpty() && Migrations.named(state, Migrations.FINISHED).isPresent()) {
-            notes.add("Muster still watches Docker for second writers of a finished migration. To end that, add --force");
+            notes.add(
+                    "Muster still watches Docker for second writers of a finished migration. To end that, add --force");
         }
         for (var group : all) {
             if (request.getSeenOrDefault(group.getId(), group.getStep()) != group.getStep()) {

@@ -96,7 +96,7 @@ public final class SwarmMounts {
         }
         if (!shared.isEmpty()) {
             throw ControlFailure.precondition(cause + "Docker may run it on " + Words.list(shared)
-                    + " too. Two writers can damage that data. If `docker service ps` shows no running task: "
+                    + " too. Two writers can damage that data. If it runs no task in Docker: "
                     + override);
         }
     }

@@ -35,7 +35,8 @@ final class MigrationHealth {
         boolean exists =
                 state.serviceNamed(name).filter(own -> !own.getPendingDelete()).isPresent();
         return Problems.of(Topic.MIGRATION, id, Mark.WARN, loss.getAt(), name, "may run in neither cluster")
-                .setWhy("Its migration was ended with --force. It does not run in Muster, and Docker is not watched.")
+                .setWhy(
+                        "Its migration was ended with --force. It does not run in Muster, and Docker is not watched. Once this is dismissed, a deploy can start it empty, or as a second writer.")
                 .setFix("If it runs in Docker, or is no longer needed: muster status --dismiss " + name
                         + ". Otherwise, "
                         + (exists

@@ -250,6 +250,18 @@ class AfterTheMoveTest {
     }
 
     @Test
+    void aForcedFinishAdvisesNoStartInDockerOfWhatMusterHasStarted() {
+        lab.shop();
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.STARTING);
+
+        assertThat(lab.finish.finish(FINISH.toBuilder().setForce(true).build()).getNotesList())
+                .anyMatch(note -> note.startsWith("Muster has started shop_db"))
+                .noneMatch(note -> note.contains("docker service update"));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void afterAForcedFinishADeployKeepsAFormerAnonymousVolume() {
         var inFile = Specs.image(MigrationLab.inStack("shop_db", 1), "db");
         swarm.add(inFile, "node1");
