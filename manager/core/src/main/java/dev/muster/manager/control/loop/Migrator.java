@@ -119,7 +119,7 @@ public record Migrator(MigrationSteps steps, SwarmWatch watch, Transactions tran
             try {
                 watch.run();
             } catch (RpcFailure _) {
-                // The last warning stays until the swarm can be asked again. Where data is at stake, health says so.
+                // The last warning stays until the swarm can be asked again. The watch for writers reports that itself.
             }
         };
     }

@@ -85,7 +85,7 @@ public final class KeptMounts {
                     && (!state.nodesWithVolume(volume).isEmpty()
                             || !state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, volume))
                                     .isEmpty()
-                            || SwarmMounts.isLeft(state, requested))) {
+                            || MigrationGuards.isLeft(state, requested))) {
                 kept.put(key.substring(prefix.length()), volume);
             }
         });

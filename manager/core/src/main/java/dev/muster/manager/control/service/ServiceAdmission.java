@@ -61,8 +61,8 @@ public record ServiceAdmission(
      */
     public void require(ServiceSpec spec, Optional<Service> stored) {
         if (stored.isEmpty()) {
-            SwarmMounts.requireNoWriterInSwarm(state, spec);
-            SwarmMounts.requireNotLeft(state, spec);
+            MigrationGuards.requireNoWriterInSwarm(state, spec);
+            MigrationGuards.requireNotLeft(state, spec);
         }
         requireExceptListeners(spec, stored);
         PublishedPorts.requireNoListener(

@@ -47,7 +47,7 @@ public final class StoppedServices {
             return service;
         }
         if (service.getPortsHeld()) {
-            SwarmMounts.requireArrived(state, service, force);
+            MigrationGuards.requireArrived(state, service, force);
         }
         var next = service.toBuilder().clearStopped().clearPortsHeld();
         if (JobRuns.isScheduled(service)) {

@@ -1,22 +1,13 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigratedVolume;
-import dev.muster.api.Migration;
 import dev.muster.api.MigrationOrBuilder;
 import dev.muster.api.Mount;
-import dev.muster.api.Names;
-import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
-import dev.muster.manager.consequence.UnseenLosses;
-import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Migrations;
-import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +31,7 @@ public final class SwarmMounts {
         return unprotected(service.getSpec(), mounted);
     }
 
-    private static List<String> unprotected(ServiceSpec spec, List<String> mounted) {
+    static List<String> unprotected(ServiceSpec spec, List<String> mounted) {
         return spec.getTask().getContainer().getMountsList().stream()
                 .filter(mount -> !mount.getReadOnly())
                 .filter(mount -> volume(mount)
@@ -51,79 +42,5 @@ public final class SwarmMounts {
                                 && !DockerDirectory.isIn(mount.getSource(), DockerDirectory.PATH)))
                 .map(Mount::getSource)
                 .toList();
-    }
-
-    /** For a start by hand of a service that its migration has created, but not started. */
-    static void requireArrived(ClusterState state, Service service, boolean force) {
-        var name = Names.of(service);
-        if (Migrations.all(state).stream()
-                .flatMap(group -> group.getServicesList().stream())
-                .anyMatch(migrated -> migrated.getServiceId().equals(service.getId()))) {
-            throw ControlFailure.precondition("service " + name
-                    + " still runs in Docker Swarm, and its migration starts it: muster migrate status");
-        }
-        if (!force) {
-            requireOwnData(state, service.getSpec(), "muster service start --force " + name);
-        }
-    }
-
-    /** For a new service: Docker may have the data of one of its name. */
-    static void requireNotLeft(ClusterState state, ServiceSpec spec) {
-        if (isLeft(state, spec)) {
-            requireOwnData(state, spec, "muster status --dismiss " + Names.of(spec));
-        }
-    }
-
-    static boolean isLeft(ClusterState state, ServiceSpec spec) {
-        return UnseenLosses.leftByMigration(state).stream()
-                .anyMatch(loss -> loss.getConsequence().getObject().equals(Names.of(spec)));
-    }
-
-    private static void requireOwnData(ClusterState state, ServiceSpec spec, String override) {
-        var missing = spec.getTask().getContainer().getMountsList().stream()
-                .filter(HomeVolumes::isLocal)
-                .map(Mount::getSource)
-                .filter(volume -> state.nodesWithVolume(volume).isEmpty())
-                .distinct()
-                .toList();
-        var shared = unprotected(spec, List.of());
-        var cause = "the migration of " + Names.of(spec) + " was ended early, and ";
-        if (!missing.isEmpty()) {
-            throw ControlFailure.precondition(cause + "no node has files in " + Words.list(missing)
-                    + ", so it would start empty. If they are in Docker, start it there. Or stop it there, and copy them"
-                    + " as in \"Move a stack by hand\" in the manual; nodes report new files within seconds. To start it"
-                    + " empty: " + override);
-        }
-        if (!shared.isEmpty()) {
-            throw ControlFailure.precondition(cause + "Docker may run it on " + Words.list(shared)
-                    + " too. Two writers can damage that data. If it runs no task in Docker: "
-                    + override);
-        }
-    }
-
-    /** After a return, a pipeline may still deploy here. */
-    static void requireNoWriterInSwarm(ClusterState state, ServiceSpec spec) {
-        var sources = spec.getTask().getContainer().getMountsList().stream()
-                .map(Mount::getSource)
-                .toList();
-        for (var group : Migrations.open(state)) {
-            group.getServicesList().stream()
-                    .filter(service -> group.getStep() == Migration.Step.RETURNED
-                            && (Names.of(service.getSpec()).equals(Names.of(spec))
-                                    || program(service.getSpec()).equals(program(spec))))
-                    .flatMap(service -> unprotected(group, service).stream())
-                    .filter(sources::contains)
-                    .findFirst()
-                    .ifPresent(source -> {
-                        throw ControlFailure.precondition(
-                                "group " + group.getId() + " is in Docker Swarm, and writes to " + source
-                                        + " there. Move it with `muster migrate run " + group.getId()
-                                        + "`. If you have removed it there, run `muster migrate finish` first");
-                    });
-        }
-    }
-
-    private static String program(ServiceSpec spec) {
-        return ImageReference.nameOf(spec.getTask().getContainer().getImage());
     }
 }
