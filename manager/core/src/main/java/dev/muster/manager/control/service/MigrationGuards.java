@@ -12,6 +12,7 @@ import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Refuses to start or create a service here while Docker may have its data, or write to it. Pure. */
@@ -52,17 +53,19 @@ final class MigrationGuards {
                 .distinct()
                 .toList();
         var shared = SwarmMounts.unprotected(spec, List.of());
-        var cause = "the migration of " + Names.of(spec) + " was ended early, and ";
+        var risks = new ArrayList<String>();
         if (!missing.isEmpty()) {
-            throw ControlFailure.precondition(cause + "no node has files in " + Words.list(missing)
-                    + ", so it would start empty. If they are in Docker, start it there. Or stop it there, and copy them"
-                    + " as in \"Move a stack by hand\" in the manual; nodes report new files within seconds. To start it"
-                    + " empty: " + override);
+            risks.add("It would start empty, because no node has files in " + Words.list(missing)
+                    + ". If they are in Docker, start it there. Or stop it there, and copy them as in \"Move a stack by"
+                    + " hand\" in the manual; nodes report new files within seconds.");
         }
         if (!shared.isEmpty()) {
-            throw ControlFailure.precondition(cause + "Docker may run it on " + Words.list(shared)
-                    + " too. Two writers can damage that data. If it runs no task in Docker: "
-                    + override);
+            risks.add("Docker may run it on " + Words.list(shared)
+                    + " too, and two writers can damage that data. Make sure that it has no task in Docker.");
+        }
+        if (!risks.isEmpty()) {
+            throw ControlFailure.precondition("the migration of " + Names.of(spec) + " was ended early. "
+                    + String.join(" ", risks) + " To go on anyway: " + override);
         }
     }
 

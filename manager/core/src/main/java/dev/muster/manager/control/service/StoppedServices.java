@@ -97,8 +97,8 @@ public final class StoppedServices {
         }
         if (service.getPortsHeld()) {
             return Optional.of("service " + Names.of(service)
-                    + " is moving from Docker Swarm. Changes are stored, and its migration starts it."
-                    + " After `muster migrate finish --force`, use `muster service start`");
+                    + " comes from Docker Swarm, and has not started here. Changes are stored. If `muster migrate status`"
+                    + " lists its group, the migration starts it. Otherwise, use `muster service start`");
         }
         var stop = service.getStopped();
         return Optional.of("service " + Names.of(service) + " was stopped by " + stop.getBy() + " at "

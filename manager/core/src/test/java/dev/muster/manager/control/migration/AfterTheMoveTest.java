@@ -250,6 +250,24 @@ class AfterTheMoveTest {
     }
 
     @Test
+    void theRefusalNamesAllThatTheForceWouldOverride() {
+        var both = MigrationLab.withVolume(MigrationLab.inStack("shop_db", 1), "data");
+        both.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setSource("/srv/wal")
+                .setTarget("/wal");
+        swarm.add(both, "node1");
+        lab.run();
+        lab.until(() -> lab.group("shop").getStep() == Step.STOPPING_SWARM);
+        lab.finish.finish(FINISH.toBuilder().setForce(true).build());
+        var start = StartServiceRequest.newBuilder().setId("shop_db").build();
+
+        assertThatThrownBy(() -> lab.cluster.control().services().start(start))
+                .hasMessageContainingAll("no node has files in data", "Docker may run it on /srv/wal");
+    }
+
+    @Test
     void aForcedFinishAdvisesNoStartInDockerOfWhatMusterHasStarted() {
         lab.shop();
         lab.run();
