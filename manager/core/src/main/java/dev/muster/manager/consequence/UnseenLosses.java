@@ -15,8 +15,10 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StateBounds;
 import dev.muster.manager.storage.Retention;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -27,6 +29,10 @@ import java.util.function.UnaryOperator;
 public final class UnseenLosses {
     /** They are part of the cluster object. The oldest are dropped. */
     static final int MAX_LOSSES = 100;
+
+    /** These are dropped last, because they also delay a pruning or refuse a deploy. */
+    private static final Set<Consequence.Type> GUARDS =
+            Set.of(Consequence.Type.FEWER_BACKUPS, Consequence.Type.LEFT_BY_MIGRATION);
 
     private UnseenLosses() {}
 
@@ -90,12 +96,13 @@ public final class UnseenLosses {
                         UnseenLosses::again);
             }
         }
-        store(
-                after,
-                changes,
-                kept.values().stream()
-                        .skip(Math.max(0, kept.size() - MAX_LOSSES))
-                        .toList());
+        var surplus = kept.values().stream()
+                .sorted(Comparator.comparing(
+                        loss -> GUARDS.contains(loss.getConsequence().getType())))
+                .limit(Math.max(0, kept.size() - MAX_LOSSES))
+                .toList();
+        kept.values().removeAll(surplus);
+        store(after, changes, List.copyOf(kept.values()));
     }
 
     /** A further cut of a retention holds the backups anew, and ends only when both cuts are undone. */

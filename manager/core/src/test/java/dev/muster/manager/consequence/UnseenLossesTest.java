@@ -214,6 +214,19 @@ class UnseenLossesTest {
     }
 
     @Test
+    void otherLossesDoNotPushOutTheOneThatHoldsBackups() {
+        var many = Specs.replicated("many", 1);
+        IntStream.range(0, UnseenLosses.MAX_LOSSES).forEach(i -> mounting(many, "more" + i, BACKUP));
+        storage.deploy(many);
+        update(database("data", Map.of("muster.backup", "@yearly", "muster.backup.keep", "last=1")), false);
+
+        control.services()
+                .remove(RemoveServiceRequest.newBuilder().setId("many").build());
+
+        assertThat(warnings()).hasSize(UnseenLosses.MAX_LOSSES).anyMatch(text -> text.startsWith("data keeps fewer"));
+    }
+
+    @Test
     void keepingFewerBackupsLeavesAWarningUntilTheFirstRetentionIsBack() {
         var counts = new ArrayList<Integer>();
         for (int keep : List.of(9, 5, 1, 5, 9)) {
