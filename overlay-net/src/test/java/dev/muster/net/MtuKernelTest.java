@@ -133,7 +133,7 @@ final class MtuKernelTest {
     void runningContainersGetTheMtuThatManagersAssignLater() throws IOException {
         narrowTheLinkOfB(1280);
         startContainers();
-        assertThat(List.of(Lab.shell(client, "ip link show eth1"), Lab.shell(server, "ip link show eth2")))
+        assertThat(List.of(Lab.shell(client, "ip link show eth1"), Lab.shell(server, "ip link show eth1")))
                 .satisfiesExactly(
                         a -> assertThat(a).contains("mtu 1450 "),
                         b -> assertThat(b).contains("mtu 1230 "));

@@ -73,7 +73,7 @@ final class ShortcutKernelTest {
         cluster.hosts.values().forEach(host -> Lab.shell(host, "ethtool -K eth0 tx off"));
         everyPathTakesTheShortcut();
         Lab.shell(inner, "ethtool -K eth0 tx off");
-        List.of(web1, web2).forEach(task -> Lab.shell(task, "ethtool -K eth1 tx off"));
+        List.of(web1, web2).forEach(task -> Lab.shell(task, "ethtool -K eth0 tx off"));
         everyPathTakesTheShortcut();
         for (var container : List.of(inner, web1, web2)) {
             assertThat(Lab.shell(container, "nstat -as TcpInCsumErrors IpExtInCsumErrors IpInHdrErrors"))
@@ -110,8 +110,7 @@ final class ShortcutKernelTest {
 
     @Test
     void aResetOfTheServerEndsTheConnectionForBothSides() {
-        List.of(inner, web2)
-                .forEach(end -> Lab.shell(end, "ethtool -K " + (end == web2 ? "eth1" : "eth0") + " tx off"));
+        List.of(inner, web2).forEach(end -> Lab.shell(end, "ethtool -K eth0 tx off"));
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
             awaitShortcut(call, "web2 10.0.1.20");
             Lab.shell(

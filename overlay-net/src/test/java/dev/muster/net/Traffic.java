@@ -31,11 +31,15 @@ public final class Traffic implements AutoCloseable {
 
     /** Serves TCP: one line per line received, so that a connection can be kept. */
     void serveTcp(NetworkNamespace namespace, int port, String name) {
+        serveTcp(namespace, "0.0.0.0", port, name);
+    }
+
+    void serveTcp(NetworkNamespace namespace, String address, int port, String name) {
         var server = namespace.call(() -> {
             try {
                 var socket = new ServerSocket();
                 socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress((InetAddress) null, port));
+                socket.bind(new InetSocketAddress(address, port));
                 return socket;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -177,6 +177,27 @@ public final class SandboxTable {
                 """.formatted(NAME, new DerivedIpv6(derived), own);
     }
 
+    /**
+     * Passes clients of the mesh on to a server that listens only on the address of its hostname. Connections to all other
+     * servers are not translated. It is a separate table, because a kernel may lack the module nft_socket.
+     */
+    public static String toHostname(String ingressLink, Ipv4 own) {
+        return """
+                table ip %1$s-hostname {
+                    ct timeout patient {
+                        protocol tcp
+                        l3proto ip
+                        policy = { %4$s }
+                    }
+                    chain arriving {
+                        type nat hook prerouting priority dstnat + 1; policy accept;
+                        iifname "%2$s" meta l4proto tcp socket transparent { 0, 1 } accept
+                        iifname "%2$s" meta l4proto tcp ct timeout set "patient" dnat to %3$s
+                    }
+                }
+                """.formatted(NAME, ingressLink, own, HalfClosed.POLICY);
+    }
+
     /** Replaces the content of the maps. */
     public static String entries(SortedSet<Ipv4> entries) {
         return entries(IpVersion.V4, entries);

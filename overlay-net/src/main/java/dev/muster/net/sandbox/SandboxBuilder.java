@@ -66,7 +66,12 @@ public final class SandboxBuilder {
     SandboxRecord plan(SandboxSpec wanted) {
         check(wanted);
         var spec = assign(wanted, List.of());
-        return new SandboxRecord(spec, egress(spec, Optional.empty()), List.of(), 0, 0, true);
+        var record = new SandboxRecord(spec, egress(spec, Optional.empty()), List.of(), 0, 0, true);
+        return endpoints
+                .inMesh(record)
+                .findFirst()
+                .map(mesh -> record.withLast(mesh.tables().id()))
+                .orElse(record);
     }
 
     private SandboxSpec assign(SandboxSpec wanted, List<BridgeEndpoint> held) {
@@ -112,6 +117,13 @@ public final class SandboxBuilder {
             var tables = SandboxTable.first(
                     sockets.udpPort(), sockets.tcpPort(), ingress, record.spec().mapsUsers());
             writeTables(() -> nftables.run(tables), () -> ingress.flatMap(_ -> Preflight.probe(Preflight::mesh)));
+            endpoints
+                    .inMesh(record)
+                    .findFirst()
+                    .flatMap(mesh -> record.firstAddressBesides(mesh.tables().id())
+                            .map(own -> SandboxTable.toHostname(SandboxLinks.name(mesh.position()), own)))
+                    .ifPresent(table -> KernelErrors.tolerate(
+                            "published ports on the hostname of container " + record.id(), () -> nftables.run(table)));
         } catch (RuntimeException e) {
             sockets.close();
             throw e;

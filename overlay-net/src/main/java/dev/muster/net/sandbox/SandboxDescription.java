@@ -7,7 +7,7 @@ import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.dns.SandboxView;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Addresses;
+import dev.muster.net.plan.NetworkTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,19 +31,19 @@ final class SandboxDescription {
      *
      * @param resolver the host's resolver configuration, for settings that the container does not give
      * @param host the host's address on the egress bridge
-     * @param ipv6 gives a network's IPv6 addresses by its id
+     * @param networks gives an overlay network's tables by its id
      */
     static Sandbox sandbox(
             SandboxRecord record,
             Path netns,
             ResolvConf resolver,
             Ipv4 host,
-            Function<String, Optional<Ipv6Addresses>> ipv6) {
+            Function<String, Optional<NetworkTables>> networks) {
         return new Sandbox(
                 record.id(),
                 netns,
                 resolvConf(record.spec(), resolver),
-                hosts(record.spec(), ipv6),
+                hosts(record, networks),
                 record.egress().map(Ipv4::toString),
                 host.toString(),
                 record.hostPorts());
@@ -99,12 +99,19 @@ final class SandboxDescription {
         return lines;
     }
 
-    private static List<String> hosts(SandboxSpec spec, Function<String, Optional<Ipv6Addresses>> ipv6) {
+    /** The hostname has an address in the ingress network only if that is eth0: no peer can reach it there. */
+    private static List<String> hosts(SandboxRecord record, Function<String, Optional<NetworkTables>> networks) {
+        var spec = record.spec();
         var lines = new ArrayList<>(List.of("127.0.0.1\tlocalhost", "::1\tlocalhost ip6-localhost ip6-loopback"));
         for (var attachment : spec.attachments()) {
+            var network = networks.apply(attachment.getNetworkId());
+            if (network.filter(NetworkTables::ingress).isPresent()
+                    && record.links().indexOf(attachment.getNetworkId()) > 0) {
+                continue;
+            }
             var address = InterfaceAddress.parse(attachment.getAddress()).address();
             lines.add(address + "\t" + spec.hostname());
-            ipv6.apply(attachment.getNetworkId())
+            network.flatMap(NetworkTables::ipv6)
                     .ifPresent(found -> lines.add(found.text(address) + "\t" + spec.hostname()));
         }
         for (var endpoint : spec.bridges()) {

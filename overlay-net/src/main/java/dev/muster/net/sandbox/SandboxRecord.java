@@ -8,6 +8,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.link.SandboxLinks;
+import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.net.URLDecoder;
@@ -61,6 +62,28 @@ record SandboxRecord(
     private static List<String> links(SandboxSpec spec, Optional<Ipv4> egress) {
         return Stream.concat(spec.networkIds().stream(), egress.stream().map(_ -> EGRESS))
                 .toList();
+    }
+
+    /**
+     * The same sandbox with this network's link after those of the other networks. Programs announce the address of eth0,
+     * and no peer can reach one in the ingress network.
+     */
+    SandboxRecord withLast(String networkId) {
+        var all = new ArrayList<>(links);
+        all.remove(networkId);
+        all.add(spec.networkIds().size() - 1, networkId);
+        return new SandboxRecord(spec, egress, hostPorts, dnsUdpPort, dnsTcpPort, zones, all);
+    }
+
+    /** Its address in the first of its networks that is not this one. */
+    Optional<Ipv4> firstAddressBesides(String networkId) {
+        return Stream.concat(
+                        spec.attachments().stream()
+                                .filter(one -> !one.getNetworkId().equals(networkId))
+                                .map(one -> InterfaceAddress.parse(one.getAddress())),
+                        spec.bridges().stream().map(BridgeEndpoint::address))
+                .findFirst()
+                .map(InterfaceAddress::address);
     }
 
     /** The sandbox in other networks. An interface that stays keeps its name, and a new one gets the first free name. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The network that a container wants.
  *
  * @param id the task's id (or a container's); it is the sandbox's permanent name
- * @param attachments in order: the first becomes eth0; each network must be in the programmed tables
+ * @param attachments in order: the first becomes eth0, but the ingress network follows all others; each network must be in the programmed tables
  * @param hostPorts ports published on this node alone; published port 0: the node chooses
  * @param dnsServers asked instead of the host's for names that no network knows
  * @param dnsSearch empty: the host's search list

@@ -315,6 +315,6 @@ public final class Sandboxes {
                 pins.path(record.pin()),
                 resolver.hostConfiguration(),
                 host.egress().gateway().address(),
-                id -> networks.get(id).flatMap(network -> network.tables().ipv6()));
+                id -> networks.get(id).map(network -> network.tables()));
     }
 }
