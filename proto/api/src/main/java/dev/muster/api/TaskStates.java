@@ -95,15 +95,21 @@ public final class TaskStates {
         return task.getStatus().getState() == TaskState.TASK_RUNNING && active(task) && !task.getAwaitsNode();
     }
 
-    /** Whether it counts as a running replica. A task whose health check cannot run does not, though it keeps its place. */
+    /** Whether it counts as a running replica. A task whose health check fails or cannot run does not, though it keeps its place. */
     public static boolean healthy(Task task) {
-        return runs(task) && !task.getStatus().getHealthUnknown();
+        return runs(task) && !task.getStatus().getHealthUnknown() && !unhealthy(task);
     }
 
-    /** Whether the task runs and the wait for its ports is over, so that it can replace another task. */
+    /** Whether its health check fails, and it is kept all the same. It is still starting if no check has ever passed. */
+    public static boolean unhealthy(Task task) {
+        return task.getStatus().getUnhealthy() && !ended(task);
+    }
+
+    /** Whether the task runs, is not unhealthy, and the wait for its ports is over, so that it can replace another task. */
     public static boolean up(Task task) {
         return task.getStatus().getState() == TaskState.TASK_RUNNING
                 && task.getStatus().getListening() != Listening.LISTENING_AWAITED
+                && !unhealthy(task)
                 && !task.getAwaitsNode();
     }
 

@@ -155,7 +155,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                         .watch(
                                 check,
                                 since.abs(),
-                                false,
+                                HealthState.STARTING,
                                 new HeldContainer(node, id(), List.copyOf(steps().volumes())),
                                 listener));
     }

@@ -49,14 +49,13 @@ public final class HealthMonitor implements AutoCloseable {
      * Begins to check a container.
      *
      * @param runningFor how long it has been running
-     * @param healthy whether it is known to be healthy, as for a container that an earlier process started
+     * @param state what is known so far, as of a container that an earlier process started
      * @param listener called after each probe that changed the state; must return quickly
      */
     public HealthWatch watch(
-            HealthCheck check, Duration runningFor, boolean healthy, Prober prober, Consumer<HealthState> listener) {
+            HealthCheck check, Duration runningFor, HealthState state, Prober prober, Consumer<HealthState> listener) {
         try (var _ = lock.hold()) {
             long now = nanoClock.getAsLong();
-            var state = healthy ? HealthState.HEALTHY : HealthState.STARTING;
             var watch = new HealthWatch(this, check, prober, listener, now - runningFor.toNanos(), state);
             watch.dueNanos = now + state.delay(runningFor, check).toNanos();
             watches.add(watch);

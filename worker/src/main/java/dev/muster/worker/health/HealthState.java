@@ -1,5 +1,8 @@
 package dev.muster.worker.health;
 
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskStatus;
 import java.time.Duration;
 
 /**
@@ -21,6 +24,14 @@ public record HealthState(Phase phase, int failingStreak) {
 
     public static final HealthState STARTING = new HealthState(Phase.STARTING, 0);
     public static final HealthState HEALTHY = new HealthState(Phase.HEALTHY, 0);
+
+    /** What a task's last status says about its health. */
+    public static HealthState of(TaskStatus status, HealthCheck check) {
+        if (status.getUnhealthy()) {
+            return new HealthState(Phase.UNHEALTHY, check.retries());
+        }
+        return TaskStates.before(status.getState(), TaskState.TASK_RUNNING) ? STARTING : HEALTHY;
+    }
 
     /**
      * The state after a probe.

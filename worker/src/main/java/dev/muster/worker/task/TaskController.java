@@ -329,19 +329,19 @@ final class TaskController {
             return;
         }
         var status = progress.status();
-        boolean healthy = !TaskStates.before(status.getState(), TaskState.TASK_RUNNING);
+        var known = HealthState.of(status, check.get());
         var since = Duration.between(
                 Timestamps.instant(status.getTimestamp()), node.clock().instant());
-        progress.healthChanged(healthy ? HealthState.Phase.HEALTHY : HealthState.Phase.STARTING);
+        progress.healthChanged(known.phase(), Explained.of(status).subject());
         healthWatch.begin(node.health()
                 .watch(
                         check.get(),
                         since.isNegative() ? Duration.ZERO : since,
-                        healthy,
+                        known,
                         new HeldContainer(node, taskId, spec),
                         state -> {
                             events().health(state);
-                            progress.healthChanged(state.phase());
+                            progress.healthChanged(state.phase(), healthWatch.lastInShort());
                         })
                 .whenUnknown(why -> progress.remark(remarks -> remarks.withUnknownHealth(why))));
     }

@@ -134,8 +134,13 @@ final class TaskProgress {
         return Objects.requireNonNull(remarks.get());
     }
 
-    void healthChanged(HealthState.Phase phase) {
-        update(() -> health = phase);
+    /** Takes the result of the health check, with its last output. */
+    void healthChanged(HealthState.Phase phase, String output) {
+        update(() -> {
+            health = phase;
+            remarks.updateAndGet(notes ->
+                    notes.withUnhealthy(Optional.of(output).filter(_ -> phase == HealthState.Phase.UNHEALTHY)));
+        });
     }
 
     /** Records what an earlier process left. If the container had to stop and has ended, it was probably stopped. */
@@ -294,13 +299,14 @@ final class TaskProgress {
     private TaskSituation situation() {
         boolean endedForManagers =
                 TaskStates.terminal(assigned.task().getStatus().getState());
+        boolean kept = health == HealthState.Phase.UNHEALTHY && assigned.task().getKeepUnhealthy();
         return new TaskSituation(
                 status.getState(),
                 endedForManagers ? TaskState.TASK_SHUTDOWN : assigned.task().getDesiredState(),
                 withdrawn,
                 assigned.missing().isEmpty(),
                 container,
-                reason.isPresent() ? HealthState.Phase.UNHEALTHY : health,
+                reason.isPresent() ? HealthState.Phase.UNHEALTHY : kept ? HealthState.Phase.STARTING : health,
                 stopping,
                 released,
                 TaskHooks.phase(assigned, status));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param withdrawn the task's object was deleted
  * @param complete everything that the task refers to (revision, secrets, configs) is here
  * @param container its state in the runtime
- * @param health STARTING, HEALTHY or UNHEALTHY; HEALTHY if there is no check
+ * @param health HEALTHY if there is no check; STARTING also for an unhealthy task that is kept, since both wait for a check to pass
  * @param stopping a stop has been ordered
  * @param released only the log and the status are left
  * @param hook what its hooks need before it counts as running

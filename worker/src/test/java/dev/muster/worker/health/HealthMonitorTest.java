@@ -36,7 +36,7 @@ class HealthMonitorTest {
         return monitor.watch(
                 CHECK,
                 Duration.ZERO,
-                healthy,
+                healthy ? HealthState.HEALTHY : HealthState.STARTING,
                 plan -> {
                     log.add(second() + " " + String.join(" ", plan.command().args()) + " " + plan.timeout());
                     return answer;
@@ -119,7 +119,7 @@ class HealthMonitorTest {
         var watch = monitor.watch(
                 shell,
                 Duration.ZERO,
-                true,
+                HealthState.HEALTHY,
                 plan -> new ExecResult.NotStarted(notStarted),
                 state -> log.add(state.phase().name()));
         runUntil(31);
@@ -145,7 +145,7 @@ class HealthMonitorTest {
         monitor.watch(
                 CHECK,
                 Duration.ZERO,
-                true,
+                HealthState.HEALTHY,
                 plan -> {
                     calls.add(plan);
                     throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "broken");
@@ -163,7 +163,7 @@ class HealthMonitorTest {
         var watch = monitor.watch(
                         CHECK,
                         Duration.ZERO,
-                        true,
+                        HealthState.HEALTHY,
                         _ -> {
                             if (second() < 100) {
                                 throw new RuntimeFailure(RuntimeFailure.Kind.UNAVAILABLE, "away");
@@ -189,7 +189,7 @@ class HealthMonitorTest {
         monitor.watch(
                         CHECK,
                         Duration.ZERO,
-                        true,
+                        HealthState.HEALTHY,
                         broken,
                         state -> log.add(state.phase().name()))
                 .whenUnknown(log::add);
@@ -204,7 +204,7 @@ class HealthMonitorTest {
         monitor.watch(
                         CHECK,
                         Duration.ZERO,
-                        true,
+                        HealthState.HEALTHY,
                         _ -> {
                             if (second() < 100) {
                                 monitor.runtimeFails("hung");
@@ -232,7 +232,12 @@ class HealthMonitorTest {
                 return () -> second() < 100 ? Optional.of("frozen") : Optional.empty();
             }
         };
-        monitor.watch(CHECK, Duration.ZERO, true, prober, state -> log.add(second() + " " + state.phase()))
+        monitor.watch(
+                        CHECK,
+                        Duration.ZERO,
+                        HealthState.HEALTHY,
+                        prober,
+                        state -> log.add(second() + " " + state.phase()))
                 .whenUnknown(why -> log.add(second() + " " + why));
 
         runUntil(120);
@@ -262,7 +267,7 @@ class HealthMonitorTest {
             var watch = real.watch(
                     quick,
                     Duration.ZERO,
-                    false,
+                    HealthState.STARTING,
                     plan -> {
                         entered.countDown();
                         try {

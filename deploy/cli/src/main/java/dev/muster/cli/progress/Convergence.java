@@ -284,6 +284,7 @@ final class Convergence {
 
     static boolean runs(Task task) {
         return task.getStatus().getState() == TaskState.TASK_RUNNING
+                && !TaskStates.unhealthy(task)
                 && TaskStates.order(task.getDesiredState()) <= TaskStates.order(TaskState.TASK_RUNNING);
     }
 
@@ -296,7 +297,7 @@ final class Convergence {
     /** The task's state and progress bar, or its error if it has one. */
     private static String state(Task task) {
         String error = task.getStatus().getErr();
-        if (!error.isEmpty() && task.getStatus().getState() != TaskState.TASK_RUNNING) {
+        if (!error.isEmpty() && (task.getStatus().getState() != TaskState.TASK_RUNNING || TaskStates.unhealthy(task))) {
             return error.replace('\n', ' ');
         }
         String name = TaskStates.display(task.getStatus().getState());

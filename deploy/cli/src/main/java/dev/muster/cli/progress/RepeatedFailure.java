@@ -1,5 +1,7 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
@@ -21,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Detects that it is useless to wait for a service: one of its tasks fails repeatedly, or has failed and is not
+ * Detects that it is useless to wait for a service: one of its tasks fails repeatedly, stays unhealthy, or has failed and is not
  * restarted. There is one instance per wait; it receives snapshots in order.
  */
 final class RepeatedFailure {
@@ -40,6 +42,9 @@ final class RepeatedFailure {
     /** The default time for which running tasks are watched before they count as stable. */
     private static final Duration STABLE = Duration.ofSeconds(5);
 
+    /** A task that is kept while it is unhealthy may only wait for its peers, which start at the same time. */
+    private static final Duration UNHEALTHY_LIMIT = Duration.ofSeconds(60);
+
     private static final Set<TaskState> FAILED = Set.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED);
 
     private static final Comparator<Task> OLDEST_FIRST =
@@ -51,6 +56,9 @@ final class RepeatedFailure {
     /** By slot or node: restarts that do not count, because they happened before the wait began. */
     private final Map<String, Long> earlierRestarts = new HashMap<>();
 
+    /** By id: when a task was first seen unhealthy, if it still is. */
+    private Map<String, Long> unhealthySinceNanos = Map.of();
+
     private Optional<Long> throughSinceNanos = Optional.empty();
 
     /** Ids of ended tasks that do not count as failures in a row. */
@@ -61,6 +69,7 @@ final class RepeatedFailure {
     /** Ignores the failures up to the next snapshot: a dependency that the tasks lacked may be available now. */
     void ignorePastFailures() {
         ignoreNext = true;
+        unhealthySinceNanos = Map.of();
     }
 
     /**
@@ -70,7 +79,10 @@ final class RepeatedFailure {
      */
     Optional<View.End> check(Snapshot now, long nanos, boolean toComplete) {
         if (now.isUpdating()) {
-            return Optional.empty();
+            // Such an update waits without a limit, since its failed tasks may yet recover.
+            return Explained.of(now.service().getUpdateStatus()).is(Code.NO_TASK_HAS_RUN)
+                    ? unhealthy(now, nanos)
+                    : Optional.empty();
         }
         if (ignoreNext) {
             ignored = now.tasks().stream()
@@ -110,7 +122,20 @@ final class RepeatedFailure {
                 return end(now.service(), last, ", and will not be retried");
             }
         }
-        return job ? Optional.empty() : through(now.service(), places.values(), nanos);
+        return unhealthy(now, nanos).or(() -> job ? Optional.empty() : through(now.service(), places.values(), nanos));
+    }
+
+    private Optional<View.End> unhealthy(Snapshot now, long nanos) {
+        var kept = now.tasks().stream()
+                .filter(task -> TaskStates.active(task) && TaskStates.unhealthy(task))
+                .toList();
+        var before = unhealthySinceNanos;
+        unhealthySinceNanos =
+                kept.stream().collect(Collectors.toMap(Task::getId, task -> before.getOrDefault(task.getId(), nanos)));
+        return kept.stream()
+                .filter(task -> nanos - before.getOrDefault(task.getId(), nanos) >= UNHEALTHY_LIMIT.toNanos())
+                .findFirst()
+                .flatMap(task -> end(now.service(), task, " its health check, and keeps running"));
     }
 
     /**

@@ -83,7 +83,8 @@ final class ServiceProgress {
                 .filter(task -> !onTrial || TaskStates.active(task))
                 .filter(task -> !(saysPreStart && Explained.of(task).is(Code.WAITS_FOR_PRE_START)))
                 .map(Task::getStatus)
-                .filter(status -> !status.getErr().isEmpty() && status.getState() != TaskState.TASK_RUNNING)
+                .filter(status -> !status.getErr().isEmpty()
+                        && (status.getState() != TaskState.TASK_RUNNING || status.getUnhealthy()))
                 .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))
                 .map(status -> status.getErr().replace('\n', ' '))
                 .orElse("");

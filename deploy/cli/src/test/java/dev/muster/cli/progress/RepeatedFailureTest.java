@@ -63,6 +63,24 @@ class RepeatedFailureTest {
                         Optional.of("t4")));
     }
 
+    @Test
+    void aTaskThatIsKeptUnhealthyHasAMinuteToRecover() {
+        Task well = task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, "");
+        Task kept = well.toBuilder()
+                .setStatus(well.getStatus().toBuilder().setUnhealthy(true).setErr("unhealthy: no quorum"))
+                .build();
+        assertThat(Convergence.runs(kept)).isFalse();
+        assertThat(check(WEB, 0, kept)).isEmpty();
+        assertThat(check(WEB, 30, well)).isEmpty();
+        assertThat(check(WEB, 40, kept)).isEmpty();
+        assertThat(check(WEB, 99, kept)).isEmpty();
+        assertThat(check(WEB, 100, kept))
+                .contains(new View.End.Failed(
+                        "task web.1 has failed its health check, and keeps running: unhealthy: no quorum\nSee `muster"
+                                + " service ps --no-trunc web`.",
+                        Optional.of("t1")));
+    }
+
     private Task after(long restarts, Task task) {
         return task.toBuilder()
                 .setRestarts(RestartHistory.newBuilder().setTotal(restarts))

@@ -140,6 +140,7 @@ public final class RouteStatuses {
                 .filter(task -> state.revision(task).getRoutePortsList().contains(port))
                 .toList();
         long ready = running.stream()
+                .filter(task -> !TaskStates.unhealthy(task))
                 .filter(task -> task.getStatus().getListening() == Listening.LISTENING_OPEN
                         || task.getStatus().getOpenRoutePortsList().contains(port))
                 .count();
@@ -152,15 +153,14 @@ public final class RouteStatuses {
             return;
         }
         var reason = running.stream()
+                .filter(task -> !TaskStates.unhealthy(task))
                 .map(task -> task.getStatus().getErr())
                 .max(Comparator.comparingInt(String::length))
                 .map(error -> ": " + (error.isEmpty() ? "nothing listens yet" : ShownText.line(error))
                         + " (the route has port=" + port + ")");
-        fail(
-                status,
-                Explained.of(
-                        Code.PORT_CLOSED,
-                        "no ready task" + reason.orElse(service.hasStopped() ? ": the service is stopped" : "")));
+        var otherwise =
+                service.hasStopped() ? ": the service is stopped" : running.isEmpty() ? "" : ": all are unhealthy";
+        fail(status, Explained.of(Code.PORT_CLOSED, "no ready task" + reason.orElse(otherwise)));
     }
 
     private List<Task> running(String serviceId) {

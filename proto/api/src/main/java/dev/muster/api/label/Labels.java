@@ -12,6 +12,7 @@ public final class Labels {
             RouteLabels.LABEL,
             ScheduleOptions.TIMES,
             ScheduleOptions.LABEL,
+            UnhealthyLabel.LABEL,
             CanarySpec.LABEL,
             AutoscaleSpec.LABEL,
             FollowSpec.LABEL,

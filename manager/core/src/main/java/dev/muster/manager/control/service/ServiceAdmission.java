@@ -4,11 +4,13 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskStates;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
@@ -90,6 +92,9 @@ public record ServiceAdmission(
                     throw ControlFailure.precondition("label " + label.key() + " requires feature level "
                             + label.level() + ": upgrade all managers first");
                 });
+        if (UnhealthyLabel.keeps(spec) && !UnhealthyLabel.keeps(before)) {
+            stored.ifPresent(this::requireNodesThatKeep);
+        }
         if (DeviceRequests.anyIn(spec.getTask()) && !DeviceRequests.anyIn(before.getTask())) {
             ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, DeviceRequests.FEATURE);
         }
@@ -110,6 +115,21 @@ public record ServiceAdmission(
             throw ControlFailure.invalid("a route cannot reach a service in network host or none");
         }
         TaskLimit.require(state, services, slots, spec, stored);
+    }
+
+    /** An older node would still stop the tasks that it has. New tasks avoid such nodes. */
+    private void requireNodesThatKeep(Service service) {
+        state.tasksByService(service.getId()).stream()
+                .filter(TaskStates::active)
+                .flatMap(task -> state.node(task.getNodeId()).stream())
+                .filter(node -> node.getDescription().getFeatureLevel() < UnhealthyLabel.LABEL.level())
+                .findFirst()
+                .ifPresent(node -> {
+                    throw ControlFailure.precondition(
+                            "label " + UnhealthyLabel.LABEL.key() + " needs a newer Muster on node "
+                                    + node.getDescription().getHostname()
+                                    + ", which has a task of the service: upgrade it first");
+                });
     }
 
     private static Set<String> problems(ServiceSpec spec) {

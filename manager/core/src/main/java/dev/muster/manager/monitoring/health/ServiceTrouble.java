@@ -15,6 +15,7 @@ import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
+import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
@@ -62,6 +63,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
                 .or(() -> release(state, service))
                 .or(() -> waiting(SlotHealth.of(slots, Kind.WAITING).toList()))
+                .or(() -> unhealthy(state, service))
                 .or(() -> failingCanary(service))
                 .or(() -> paused(state, service))
                 .or(() -> blocked(service))
@@ -103,6 +105,21 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         NO_NEW_TASKS,
                         Words.count(slots.size(), "task waits", "tasks wait"),
                         Cause.of(slot.task())));
+    }
+
+    /** Also of a new task beside an old one that runs. */
+    private static Optional<ServiceTrouble> unhealthy(ClusterState state, Service service) {
+        var kept = state.taskQueries()
+                .inSlots(service.getId())
+                .filter(task -> TaskStates.active(task) && TaskStates.unhealthy(task))
+                .toList();
+        return kept.stream()
+                .min(Comparator.comparing(RestartRule::ended))
+                .map(task -> of(
+                        Timestamps.of(RestartRule.ended(task)),
+                        "has an unhealthy task",
+                        Words.count(kept.size(), "task gets", "tasks get") + " no new connections",
+                        Cause.of(task)));
     }
 
     private static Optional<ServiceTrouble> failingCanary(Service service) {

@@ -48,6 +48,8 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     public enum Kind {
         RUNNING,
         STARTING,
+        /** Its task is kept although its health check fails. */
+        UNHEALTHY,
         /** Its task has no node, for a known reason, or awaits its data or a node that is down. */
         WAITING,
         /** Its last task failed or ended although it should last, and no task runs. */
@@ -131,6 +133,9 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
         if (current.getAwaitsNode() || status.getReason().getCode() == Reason.Code.WRONG_DATA) {
             return Kind.WAITING;
+        }
+        if (TaskStates.unhealthy(current)) {
+            return Kind.UNHEALTHY;
         }
         if (status.getState() == TaskState.TASK_RUNNING) {
             return loops && now.isBefore(healthyAt(current)) ? Kind.RESTARTING : Kind.RUNNING;

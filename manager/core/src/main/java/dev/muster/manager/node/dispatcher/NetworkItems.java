@@ -233,16 +233,17 @@ final class NetworkItems {
      */
     private static NetworkEndpoint.Builder clients(ClusterState state, Task task, Node node) {
         var trial = trial(state, task);
-        boolean running = is(TaskState.TASK_RUNNING, task, node);
-        // A task stays in this state from just before the start of its container until it is healthy.
-        boolean starting = is(TaskState.TASK_STARTING, task, node);
+        boolean running = is(TaskState.TASK_RUNNING, task, node) && !TaskStates.unhealthy(task);
+        // From just before the start of its container until it is healthy, and again while it is unhealthy.
+        boolean starting =
+                is(TaskState.TASK_STARTING, task, node) || (is(TaskState.TASK_RUNNING, task, node) && !running);
         var endpoint = NetworkEndpoint.newBuilder();
         if (TaskStates.stopRequested(task) || (task.getPurpose() != Task.Purpose.REPLICA && trial.isEmpty())) {
-            return endpoint.setStopping(running);
+            return endpoint.setStopping(is(TaskState.TASK_RUNNING, task, node));
         }
         if (node.getStatus().getState() == NodeState.NODE_DOWN && task.getPurpose() == Task.Purpose.REPLICA) {
             // Unless it can run nowhere else, it is told to stop in a moment.
-            boolean ran = task.getStatus().getState() == TaskState.TASK_RUNNING;
+            boolean ran = task.getStatus().getState() == TaskState.TASK_RUNNING && !TaskStates.unhealthy(task);
             return endpoint.setServing(ran).setLastResort(ran).setNodeDown(ran);
         }
         endpoint.setLastResort(running && task.getStatus().getListening() != Listening.LISTENING_OPEN);

@@ -61,11 +61,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                     Stream.of(before, after)
                             .flatMap(state -> Stream.ofNullable(state.volumes().get(id)))
                             .forEach(volume -> homes.add(volume.getHome()));
-                case KIND_SERVICE ->
-                    after.service(id)
-                            .filter(service ->
-                                    HomeVolumes.hasLocal(service.getSpec().getTask()))
-                            .ifPresent(_ -> changes.addNotRunning(after.tasksByService(id)));
+                case KIND_SERVICE -> changes.compareService(before, after, id);
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -100,6 +96,15 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                     .forEach(changes.own::add);
         }
         return changes;
+    }
+
+    private void compareService(ClusterState before, ClusterState after, String id) {
+        if (NodeItems.keepsUnhealthy(before, id) != NodeItems.keepsUnhealthy(after, id)) {
+            after.tasksByService(id).forEach(this::add);
+        }
+        after.service(id)
+                .filter(service -> HomeVolumes.hasLocal(service.getSpec().getTask()))
+                .ifPresent(_ -> addNotRunning(after.tasksByService(id)));
     }
 
     private void compareNode(ClusterState before, ClusterState after, String id) {

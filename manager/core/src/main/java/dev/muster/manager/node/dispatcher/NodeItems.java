@@ -6,6 +6,7 @@ import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.DataVersion;
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.Hooks;
 import dev.muster.api.ImageBuilds;
 import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
@@ -18,6 +19,7 @@ import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
@@ -56,6 +58,19 @@ final class NodeItems {
             });
         }
         return items;
+    }
+
+    /** It comes from the service, and not from the task's revision, so that a change needs no new tasks. */
+    static Task withHealthPolicy(ClusterState state, Task task) {
+        return keepsUnhealthy(state, task.getServiceId()) && !TaskStates.ended(task) && !Hooks.isPreStart(task)
+                ? task.toBuilder().setKeepUnhealthy(true).build()
+                : task;
+    }
+
+    static boolean keepsUnhealthy(ClusterState state, String serviceId) {
+        return state.service(serviceId)
+                .filter(service -> UnhealthyLabel.keeps(service.getSpec()))
+                .isPresent();
     }
 
     /** A task that has yet to start names the data that its node must have. One that has ended names what it no longer needs. */

@@ -104,7 +104,7 @@ final class SentItems {
     private Optional<Task> visible(ClusterState state, String taskId) {
         return state.task(taskId)
                 .filter(task -> task.getNodeId().equals(nodeId) && NodeItems.visible(task))
-                .map(task -> NodeItems.withVolumes(state, task));
+                .map(task -> NodeItems.withVolumes(state, NodeItems.withHealthPolicy(state, task)));
     }
 
     private void update(Optional<Task> before, Task after, List<AssignmentChange> changes) {

@@ -129,7 +129,7 @@ final class CanaryRun {
     }
 
     private Optional<Explained> failure(Task task) {
-        if (SlotTasks.endedByItself(task)) {
+        if (SlotTasks.endedByItself(task) || TaskStates.unhealthy(task)) {
             return Optional.of(Explained.of(
                     Code.TASK_FAILED, task.getId(), "failure or early termination of task " + task.getId()));
         }

@@ -20,7 +20,7 @@ record SlotProgress(String taskId, TaskUpdate mark, Stage stage, Instant since, 
         WAITING,
         /** Its task has reached the running state; it may still be monitored. */
         RAN,
-        /** Its task failed, before it ran or while it was watched. */
+        /** Its task failed or became unhealthy, before it ran or while it was watched. */
         FAILED,
         /** The slot needs no more work: something other than the update stopped its task, or it was to complete and has. */
         LEFT

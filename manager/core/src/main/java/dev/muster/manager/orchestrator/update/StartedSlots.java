@@ -195,10 +195,18 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
             if (toComplete && task.getStatus().getState() == TaskState.TASK_COMPLETE) {
                 return SlotProgress.over(task, mark, Stage.LEFT, RestartRule.ended(task));
             }
+            if (mark.hasUnhealthyAt()) {
+                return SlotProgress.over(task, mark, Stage.FAILED, Timestamps.instant(mark.getUnhealthyAt()));
+            }
+            if (TaskStates.unhealthy(task) && !TaskStates.stopRequested(task) && isMonitored(task, mark)) {
+                return progress(
+                        slot,
+                        task,
+                        mark.toBuilder().setUnhealthyAt(Timestamps.of(now)).build());
+            }
             if (mark.hasRanAt()) {
                 var ranAt = Timestamps.instant(mark.getRanAt());
-                boolean failed = SlotTasks.endedByItself(task)
-                        && !RestartRule.ended(task).isAfter(ranAt.plus(settings.monitor()));
+                boolean failed = SlotTasks.endedByItself(task) && isMonitored(task, mark);
                 return SlotProgress.over(task, mark, failed ? Stage.FAILED : Stage.RAN, ranAt);
             }
             if (TaskStates.up(task) && !toComplete) {
@@ -218,6 +226,13 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
             return slot.upToDate(state, service)
                     .map(next -> progress(slot, next, mark))
                     .orElseGet(() -> SlotProgress.over(task, mark, Stage.LEFT, RestartRule.ended(task)));
+        }
+
+        /** Whether the task's last report came before the end of its monitoring. */
+        private boolean isMonitored(Task task, TaskUpdate mark) {
+            return !mark.hasRanAt()
+                    || !RestartRule.ended(task)
+                            .isAfter(Timestamps.instant(mark.getRanAt()).plus(settings.monitor()));
         }
 
         private SlotProgress progress(SlotTasks slot, SlotUpdate entry) {

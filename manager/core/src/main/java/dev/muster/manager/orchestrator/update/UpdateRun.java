@@ -4,6 +4,7 @@ import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskUpdate;
@@ -148,7 +149,7 @@ final class UpdateRun {
             var progress = started.bySlot().get(slot.slot());
             if (progress != null) {
                 done &= isDone(slot, progress);
-            } else if (slot.isAlive() && slot.living().stream().noneMatch(TaskStates::up)) {
+            } else if (slot.isAlive() && slot.living().stream().noneMatch(UpdateRun::hasRun)) {
                 done = false;
                 if (watched++ < MAX_BEGUN) {
                     watch(slot);
@@ -160,6 +161,11 @@ final class UpdateRun {
             return false;
         }
         return done;
+    }
+
+    /** A task that the update has not touched, and that has turned unhealthy, is no failure of the update. */
+    private static boolean hasRun(Task task) {
+        return TaskStates.up(task) || (TaskStates.runs(task) && TaskStates.unhealthy(task));
     }
 
     private boolean isDone(SlotTasks slot, SlotProgress progress) {

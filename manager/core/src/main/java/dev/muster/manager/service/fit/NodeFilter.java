@@ -11,6 +11,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HostAccess;
 import dev.muster.manager.service.placement.NodeEligibility;
@@ -109,6 +110,11 @@ public record NodeFilter(
         if (!SharedImages.usedBy(state, group.revision().getTask().getContainer())
                 .isEmpty()) {
             filters.add(version(FeatureLevel.V0_1_0, "a shared image"));
+        }
+        if (state.service(group.serviceId())
+                .filter(service -> UnhealthyLabel.keeps(service.getSpec()))
+                .isPresent()) {
+            filters.add(version(UnhealthyLabel.LABEL.level(), "the label " + UnhealthyLabel.LABEL.key()));
         }
         if (PortAddresses.anyIn(group.ports())) {
             // An older node would open a port in host mode on all of its addresses.

@@ -132,7 +132,8 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         return current.stream().noneMatch(TaskStates::up)
                 && current.stream()
                         .map(Task::getStatus)
-                        .anyMatch(status -> status.getState() == TaskState.TASK_FAILED
+                        .anyMatch(status -> status.getUnhealthy()
+                                || status.getState() == TaskState.TASK_FAILED
                                 || !status.getErr().isEmpty());
     }
 

@@ -14,7 +14,9 @@ final class AssignmentSets {
             if (NodeItems.visible(task)) {
                 all.put(
                         ItemKey.task(task.getId()),
-                        Assignment.newBuilder().setTask(task).build());
+                        Assignment.newBuilder()
+                                .setTask(NodeItems.withHealthPolicy(state, task))
+                                .build());
                 all.putAll(NodeItems.neededBy(state, task));
             }
         }

@@ -96,7 +96,8 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                 "health",
                                 "Health check",
                                 "As in the image",
-                                block("Exit code 0 is healthy. Write durations like 10s or 1m30s.", Settings.health())),
+                                block("Exit code 0 is healthy. Write durations like 10s or 1m30s.", Settings.health()),
+                                declared(LabelTopic.HEALTH)),
                         group("restarts", "Restarts", "Always, after 5s", block("", Settings.restart())),
                         labels())
                 .filter(group -> !group.blocks().isEmpty())

@@ -70,7 +70,7 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
         return switch (slot.kind()) {
             case RUNNING -> Mark.OK;
             case STARTING -> Mark.RUN;
-            case WAITING, RESTARTING -> Mark.WARN;
+            case WAITING, UNHEALTHY, RESTARTING -> Mark.WARN;
             case FAILING -> Mark.BAD;
             case ENDED -> Mark.OFF;
         };

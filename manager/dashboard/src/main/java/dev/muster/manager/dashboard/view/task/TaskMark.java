@@ -13,6 +13,9 @@ import java.util.Comparator;
 /** The state of a task, as a mark and a word. */
 public record TaskMark(Mark mark, String word) {
     public static TaskMark of(Task task) {
+        if (TaskStates.unhealthy(task) && !task.getAwaitsNode()) {
+            return new TaskMark(Mark.WARN, "unhealthy");
+        }
         return switch (task.getStatus().getState()) {
             case TASK_RUNNING ->
                 task.getAwaitsNode() || task.getStatus().getHealthUnknown()
@@ -30,7 +33,7 @@ public record TaskMark(Mark mark, String word) {
         TaskMark own = of(task);
         boolean waits = task.getStatus().getState() == TaskState.TASK_PENDING
                 && !task.getStatus().getErr().isEmpty();
-        if (own.mark() == Mark.OK || waits) {
+        if (own.mark() == Mark.OK || waits || TaskStates.unhealthy(task)) {
             return own;
         }
         return slot.stream()

@@ -180,6 +180,9 @@ public record TaskView(
                     error,
                     name);
         }
+        if (TaskStates.unhealthy(task)) {
+            return new Summary(Mark.WARN, name + " is kept" + on + ", but gets no new connections.", error, name);
+        }
         if (status.getState() == TaskState.TASK_RUNNING) {
             return new Summary(
                     error.isEmpty() ? Mark.OK : Mark.WARN,
