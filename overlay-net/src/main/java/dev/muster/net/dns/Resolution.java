@@ -1,5 +1,6 @@
 package dev.muster.net.dns;
 
+import dev.muster.api.LetterCase;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
 import java.util.List;
@@ -116,7 +117,14 @@ sealed interface Resolution {
         if (network.isEmpty()) {
             return outside(view);
         }
-        var name = network.get().pointers().get(address);
+        // A hostname is the answer only if it leads this client back to the same address, and to no other.
+        var name = Stream.ofNullable(network.get().hostnames().get(address))
+                .flatMap(hostname ->
+                        Stream.of(hostname, hostname + "." + network.get().network()))
+                .filter(hostname ->
+                        addresses(LetterCase.lower(hostname), view, names).equals(Optional.of(List.of(address))))
+                .findFirst()
+                .orElse(network.get().pointers().get(address));
         if (name == null) {
             return new Unknown();
         }

@@ -28,14 +28,38 @@ public final class ServicePlan {
     /** The virtual addresses of a network. */
     public static SortedMap<Ipv4, Balance.Target> vips(NetworkTables tables) {
         var serving = serving(tables);
+        var staying = tables.endpoints().values().stream()
+                .filter(task -> !task.getStopping() && !serving.containsKey(task.getServiceId()))
+                .collect(Collectors.groupingBy(NetworkEndpoint::getServiceId));
         var vips = new TreeMap<Ipv4, Balance.Target>();
         for (var service : tables.services().values()) {
             if (!service.getVirtualIp().isEmpty()) {
                 vips.putIfAbsent(
-                        Ipv4.parse(service.getVirtualIp()), serving.getOrDefault(service.getServiceId(), NOBODY));
+                        Ipv4.parse(service.getVirtualIp()),
+                        serving.getOrDefault(
+                                service.getServiceId(),
+                                member(service, staying.getOrDefault(service.getServiceId(), List.of()))));
             }
         }
         return vips;
+    }
+
+    /**
+     * A service's only task is reachable before it is healthy if the service's name hides its hostname: its health may
+     * depend on peers that call it. The name must still resolve to the virtual address, because clients such as nginx keep
+     * their first answer.
+     */
+    private static Balance.Target member(NetworkService service, List<NetworkEndpoint> tasks) {
+        boolean hidden = tasks.size() == 1
+                && tasks.getFirst().getStarting()
+                && tasks.getFirst().getNamesList().stream()
+                        .anyMatch(own -> names(service).anyMatch(own::equalsIgnoreCase));
+        return hidden ? new Balance.Target(Set.of(address(tasks.getFirst())), 0) : NOBODY;
+    }
+
+    /** A service's name and its aliases. */
+    public static Stream<String> names(NetworkService service) {
+        return Stream.concat(Stream.of(service.getName()), service.getAliasesList().stream());
     }
 
     /** The ports of the routing mesh. If two services publish the same port, the one with the lower id gets it. */

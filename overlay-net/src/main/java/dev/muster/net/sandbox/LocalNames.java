@@ -45,7 +45,13 @@ final class LocalNames {
                 .forEach((record, targets) -> names.put(
                         ofLinks(record),
                         new NetworkNames(
-                                "bridge", new Subnets(List.of()), Optional.empty(), targets, Map.of(), Map.of())));
+                                "bridge",
+                                new Subnets(List.of()),
+                                Optional.empty(),
+                                targets,
+                                Map.of(),
+                                Map.of(),
+                                Map.of())));
         return names;
     }
 
@@ -77,6 +83,7 @@ final class LocalNames {
                                 new DualStack(network.subnets().all(), subnet), addresses6)),
                 addresses,
                 pointers,
+                Map.of(),
                 Map.of());
     }
 

@@ -24,6 +24,7 @@ final class ResolutionTest {
                     Optional.empty(),
                     Map.of("web", List.of(FRONT_VIP), "idle", List.of()),
                     Map.of(FRONT_VIP, "web.front"),
+                    Map.of(),
                     Map.of()),
             "back",
             new NetworkNames(
@@ -31,6 +32,7 @@ final class ResolutionTest {
                     new Subnets(List.of(InterfaceAddress.parse("10.0.2.2/24").subnet())),
                     Optional.empty(),
                     Map.of("web", List.of(BACK_VIP), "db", List.of(BACK_VIP)),
+                    Map.of(),
                     Map.of(),
                     Map.of()));
 

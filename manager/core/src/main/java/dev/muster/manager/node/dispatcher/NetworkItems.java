@@ -160,9 +160,10 @@ final class NetworkItems {
         return items;
     }
 
-    /** A service of the network; one that is being removed has given up its name and its ports. */
+    /** A service of the network; one that is being removed has given up its names and its ports. */
     static Optional<Assignment> service(ClusterState state, String networkId, String serviceId) {
-        var service = state.service(serviceId).filter(found -> !found.getPendingDelete());
+        var service =
+                state.service(serviceId).filter(found -> !found.getPendingDelete() || !isIngress(state, networkId));
         if (service.isEmpty() || !takesPart(state, service.get(), networkId)) {
             return Optional.empty();
         }
@@ -182,6 +183,10 @@ final class NetworkItems {
             if (address.getNetworkId().equals(networkId)) {
                 item.setVirtualIp(NetworkUse.bare(address.getAddress()));
             }
+        }
+        if (service.get().getPendingDelete()) {
+            item.addFormerNames(item.getName()).addAllFormerNames(item.getAliasesList());
+            item.setName(serviceId).clearAliases().clearCanaryNames();
         }
         if (isIngress(state, networkId) && !service.get().getPortsHeld()) {
             for (var port : service.get().getEndpoint().getPortsList()) {
@@ -239,7 +244,7 @@ final class NetworkItems {
                 is(TaskState.TASK_STARTING, task, node) || (is(TaskState.TASK_RUNNING, task, node) && !running);
         var endpoint = NetworkEndpoint.newBuilder();
         if (TaskStates.stopRequested(task) || (task.getPurpose() != Task.Purpose.REPLICA && trial.isEmpty())) {
-            return endpoint.setStopping(is(TaskState.TASK_RUNNING, task, node));
+            return endpoint.setStopping(running || starting);
         }
         if (node.getStatus().getState() == NodeState.NODE_DOWN && task.getPurpose() == Task.Purpose.REPLICA) {
             // Unless it can run nowhere else, it is told to stop in a moment.
@@ -294,10 +299,9 @@ final class NetworkItems {
             return written;
         }
         var reported = task.getStatus().getContainer().getHostname();
-        return !TaskStates.reached(task, TaskState.TASK_STARTING)
-                        || !NodeClaims.isContainersName(state, reported, !written.isEmpty())
-                ? ""
-                : reported;
+        boolean allowed = (!written.isEmpty() && reported.equals(task.getServiceName()))
+                || NodeClaims.isContainersName(state, reported, !written.isEmpty());
+        return allowed && TaskStates.reached(task, TaskState.TASK_STARTING) ? reported : "";
     }
 
     /** Whether the hostname is a template. */

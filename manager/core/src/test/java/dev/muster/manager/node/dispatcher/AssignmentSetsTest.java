@@ -172,7 +172,7 @@ class AssignmentSetsTest {
         "TASK_COMPLETE, TASK_RUNNING,  false, true,  false",
         "TASK_READY,    TASK_READY,    false, false, false",
         "TASK_RUNNING,  TASK_STARTING, true,  false, false",
-        "TASK_SHUTDOWN, TASK_STARTING, false, false, false",
+        "TASK_SHUTDOWN, TASK_STARTING, false, false, true",
         "TASK_SHUTDOWN, TASK_RUNNING,  false, false, true",
         "TASK_REMOVE,   TASK_RUNNING,  false, false, true"
     })
@@ -255,8 +255,12 @@ class AssignmentSetsTest {
         cluster.service("0web", service -> service.setPendingDelete(true));
 
         assertThat(of("node1"))
-                .doesNotContainKeys(ItemKey.service(FRONT, "0web"), ItemKey.service(INGRESS, "0web"))
+                .doesNotContainKey(ItemKey.service(INGRESS, "0web"))
                 .containsKey(ItemKey.endpoint(FRONT, "web1"));
+        var left = of("node1").get(ItemKey.service(FRONT, "0web")).getService();
+        assertThat(left.getName()).isEqualTo("0web");
+        assertThat(left.getAliasesList()).isEmpty();
+        assertThat(left.getFormerNamesList()).startsWith("s_web");
     }
 
     @Test
