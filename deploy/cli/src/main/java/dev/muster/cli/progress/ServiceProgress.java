@@ -1,6 +1,7 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.EndpointSpec;
 import dev.muster.api.Explained;
 import dev.muster.api.Names;
 import dev.muster.api.PreStartStatus;
@@ -101,6 +102,9 @@ final class ServiceProgress {
             problem = "";
         } else if (problem.isEmpty() && now.isUpdating() && (onTrial || !awaited.isEmpty())) {
             problem = now.service().getUpdateStatus().getMessage();
+        } else if (problem.isEmpty() && isUnreachableByName(now, clock)) {
+            problem =
+                    "not healthy yet, so its name leads nowhere: if its health check needs peers that call it, set endpoint_mode: dnsrr";
         }
         if (unchanged && !stopped && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
             last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
@@ -112,6 +116,24 @@ final class ServiceProgress {
         return now.service().getUpdateStatus().getState() == UpdateStatus.State.PAUSED
                 ? !now.service().getSpec().hasGlobal()
                 : !now.isUpdating() && !failed();
+    }
+
+    /** Whether the service's virtual address has had no task for long, although one has started. */
+    private static boolean isUnreachableByName(Snapshot now, Instant clock) {
+        var spec = now.service().getSpec();
+        var active = now.tasks().stream()
+                .filter(TaskStates::active)
+                .map(Task::getStatus)
+                .toList();
+        return spec.getEndpoint().getMode() != EndpointSpec.Mode.DNSRR
+                && spec.getTask().getNetworksCount() > 0
+                && spec.getTask().getContainer().getHostname().isEmpty()
+                && active.stream().noneMatch(status -> status.getState() == TaskState.TASK_RUNNING)
+                && active.stream()
+                        .anyMatch(status -> status.getState() == TaskState.TASK_STARTING
+                                && Timestamps.instant(status.getTimestamp())
+                                        .plus(LONG)
+                                        .isBefore(clock));
     }
 
     private static boolean hasRunLong(Snapshot now, Instant clock) {

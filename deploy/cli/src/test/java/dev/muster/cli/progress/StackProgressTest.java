@@ -3,6 +3,7 @@ package dev.muster.cli.progress;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.EndpointSpec;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import java.time.Duration;
@@ -181,5 +182,19 @@ class StackProgressTest {
                         View.End.Held.class,
                         held -> assertThat(held.message())
                                 .contains("muster service promote", "s_api is waiting for the update of s_web."));
+    }
+
+    @Test
+    void namesDnsrrWhenNoTaskBecomesHealthyForLong() {
+        var starting = RUNNING.replace("TASK_RUNNING }", "TASK_STARTING timestamp { seconds: 9 } }");
+        var plain = snapshot("", starting);
+        var service = plain.service().toBuilder();
+        service.getSpecBuilder().getTaskBuilder().addNetworksBuilder().setTarget("n");
+        observe(web, new Snapshot(service.build(), plain.tasks(), Set.of("n"), false), 0);
+        service.getSpecBuilder().getEndpointBuilder().setMode(EndpointSpec.Mode.DNSRR);
+        observe(api, new Snapshot(service.build(), plain.tasks(), Set.of("n"), false), 0);
+
+        assertThat(lines().getFirst()).endsWith("set endpoint_mode: dnsrr");
+        assertThat(lines().getLast()).isEqualTo("s_api: 0 out of 1 tasks");
     }
 }
