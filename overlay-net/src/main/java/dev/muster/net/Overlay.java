@@ -159,10 +159,7 @@ public final class Overlay implements SandboxNetwork {
         networks.drop(desired, attached, found);
         attempt(found, LocalNetworks.encryption(desired.values()), () -> networks.encrypt(desired));
         for (var network : desired.values()) {
-            attempt(
-                    found,
-                    Part.ofNetwork(network),
-                    () -> networks.program(network, attached).abandon(silent));
+            attempt(found, Part.ofNetwork(network), () -> networks.program(network, attached));
         }
         attempt(
                 found,
@@ -170,6 +167,7 @@ public final class Overlay implements SandboxNetwork {
                         "published ports",
                         desired.values().stream().filter(NetworkTables::ingress).toList()),
                 () -> host.program(networks.ingress(), networks.peers(), networks.anyEncrypted()));
+        networks.endLostStreams(silent, found);
         if (networks.takeNeedCheck() || !programmed) {
             check(found);
         }

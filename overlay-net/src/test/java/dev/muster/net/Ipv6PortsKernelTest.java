@@ -69,6 +69,16 @@ final class Ipv6PortsKernelTest {
     }
 
     @Test
+    void aConnectionToATaskThatHasEndedIsReset() {
+        try (var call = cluster.callUntil("web2", cluster.client, C, 80)) {
+            cluster.overlays.get("b").detach("web2");
+            cluster.tables.without("ingress", "web2");
+            cluster.program();
+            assertThat(call.ask()).contains("reset");
+        }
+    }
+
+    @Test
     void oneClientPortThroughTwoHostsOutlivesTheDaemons() {
         cluster.tables.without("ingress", "web2");
         cluster.program();

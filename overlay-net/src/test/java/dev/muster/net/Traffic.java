@@ -35,16 +35,7 @@ public final class Traffic implements AutoCloseable {
     }
 
     void serveTcp(NetworkNamespace namespace, String address, int port, String name) {
-        var server = namespace.call(() -> {
-            try {
-                var socket = new ServerSocket();
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(address, port));
-                return socket;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        var server = listen(namespace, address, port);
         open.add(server);
         Thread.ofPlatform().daemon().start(() -> {
             while (!server.isClosed()) {
@@ -54,6 +45,19 @@ public final class Traffic implements AutoCloseable {
                 } catch (IOException e) {
                     return;
                 }
+            }
+        });
+    }
+
+    static ServerSocket listen(NetworkNamespace namespace, String address, int port) {
+        return namespace.call(() -> {
+            try {
+                var socket = new ServerSocket();
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(address, port));
+                return socket;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         });
     }
@@ -111,6 +115,14 @@ public final class Traffic implements AutoCloseable {
                 return line == null ? "closed" : line;
             } catch (IOException e) {
                 return e.toString();
+            }
+        }
+
+        void finishSending() {
+            try {
+                socket.shutdownOutput();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
 

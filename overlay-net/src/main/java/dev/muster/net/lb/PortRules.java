@@ -36,7 +36,7 @@ record PortRules(IpVersion version, String name) {
                     ct timeout unanswered {
                         protocol tcp
                         l3proto %1$s
-                        policy = { syn_sent : 1 }
+                        policy = { syn_sent : 1, %8$s }
                     }
                     chain local {
                         %5$s
@@ -60,7 +60,8 @@ record PortRules(IpVersion version, String name) {
                         ingressLink,
                         elsewhere,
                         RetryChains.chains(version, "iifname \"" + ingressLink + "\" "),
-                        SlotsText.map(version, SELECTOR));
+                        SlotsText.map(version, SELECTOR),
+                        HalfClosed.POLICY);
     }
 
     String changes(State before, State after) {

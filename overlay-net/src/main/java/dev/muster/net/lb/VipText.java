@@ -41,7 +41,7 @@ record VipText(IpVersion version) implements WrittenTable.Text<State> {
               ct timeout unanswered {
                 protocol tcp
                 l3proto %1$s
-                policy = { syn_sent : 1%4$s }
+                policy = { syn_sent : 1, %4$s }
               }
               chain arriving {
                 type nat hook prerouting priority dstnat; policy accept;
@@ -59,7 +59,7 @@ record VipText(IpVersion version) implements WrittenTable.Text<State> {
                         version.family,
                         version.addressType,
                         SlotsText.map(version, selector()),
-                        version.equals(IpVersion.V4) ? WITH_GAPS : "",
+                        HalfClosed.POLICY + (version.equals(IpVersion.V4) ? WITH_GAPS : ""),
                         RetryChains.chains(version, ""),
                         version.text(state.node()),
                         elements(new State(state.node(), Balance.empty(), Set.of()), state));

@@ -23,6 +23,7 @@ public final class Connections {
     private static final int CTA_FILTER = 25;
     private static final int CTA_FILTER_ORIG_FLAGS = 1;
     private static final int CTA_FILTER_REPLY_FLAGS = 2;
+    private static final int FILTER_BY_SOURCE = 1;
     private static final int FILTER_BY_PROTOCOL = 1 << 3;
     private static final int CTA_TUPLE_IP = 1;
     private static final int CTA_TUPLE_PROTO = 2;
@@ -34,6 +35,9 @@ public final class Connections {
     private static final int CTA_PROTO_DST_PORT = 3;
     private static final byte TCP = 6;
     private static final byte UDP = 17;
+
+    /** A busy host has far more connections than one task, but each list costs a walk of the kernel's table. */
+    private static final int MAX_FILTERED_LISTS = 4;
 
     private Connections() {}
 
@@ -63,26 +67,33 @@ public final class Connections {
      * ever. (TCP clients notice by themselves.)
      */
     public static void forgetDatagrams(boolean ipv6, Predicate<Flow> stale) {
-        forget(ipv6 ? NetlinkRequest.Family.INET6 : NetlinkRequest.Family.INET, UDP, stale);
+        forget(ipv6 ? NetlinkRequest.Family.INET6 : NetlinkRequest.Family.INET, UDP, Optional.empty(), stale);
     }
 
     /**
-     * Forgets the TCP connections that were translated to tasks on a lost host. Their clients give up without a last
-     * packet, and a new connection from the same port would be sent to the same task for days.
+     * Forgets the TCP connections that were translated to these tasks. A client's next packet is then answered with a
+     * reset. Otherwise it would get no answer, and a new connection from the same port would go to the same task for days.
      */
     public static void forgetStreams(Set<Ipv4> lost) {
-        forget(
-                NetlinkRequest.Family.INET,
-                TCP,
-                flow -> flow.redirected()
-                        && lost.contains(Ipv4.of(flow.server.getAddress().getAddress())));
+        Predicate<Flow> stale = flow -> flow.redirected()
+                && lost.contains(Ipv4.of(flow.server.getAddress().getAddress()));
+        if (lost.size() > MAX_FILTERED_LISTS) {
+            forget(NetlinkRequest.Family.INET, TCP, Optional.empty(), stale);
+        } else {
+            lost.forEach(task -> forget(NetlinkRequest.Family.INET, TCP, Optional.of(task), stale));
+        }
     }
 
-    private static void forget(int family, byte transport, Predicate<Flow> stale) {
-        // A list takes about 10 ms even if it is empty: the kernel walks the table of all namespaces.
-        if (Sysctl.read("netfilter/nf_conntrack_count").equals(Optional.of("0"))) {
-            return;
-        }
+    /** The same over IPv6, where some kernels filter addresses wrongly. */
+    public static void forgetIpv6Streams(Predicate<byte[]> lost) {
+        forget(
+                NetlinkRequest.Family.INET6,
+                TCP,
+                Optional.empty(),
+                flow -> flow.redirected() && lost.test(flow.server.getAddress().getAddress()));
+    }
+
+    private static NetlinkRequest list(int family, byte transport, Optional<Ipv4> server) {
         var request = new NetlinkRequest("list flows", GET, 0)
                 .netfilter()
                 .family(family)
@@ -93,10 +104,21 @@ public final class Connections {
                 .nested(
                         CTA_FILTER,
                         filter -> filter.attribute(CTA_FILTER_ORIG_FLAGS, FILTER_BY_PROTOCOL)
-                                .attribute(CTA_FILTER_REPLY_FLAGS, 0));
+                                .attribute(CTA_FILTER_REPLY_FLAGS, server.isPresent() ? FILTER_BY_SOURCE : 0));
+        server.ifPresent(address -> request.nested(
+                CTA_TUPLE_REPLY,
+                tuple -> tuple.nested(CTA_TUPLE_IP, ip -> ip.attribute(CTA_IP_V4_SRC, address.octets()))));
+        return request;
+    }
+
+    private static void forget(int family, byte transport, Optional<Ipv4> server, Predicate<Flow> stale) {
+        // A list takes about 10 ms even if it is empty: the kernel walks the table of all namespaces.
+        if (Sysctl.read("netfilter/nf_conntrack_count").equals(Optional.of("0"))) {
+            return;
+        }
         try (var socket = NetlinkSocket.openNetfilter()) {
             var deletions = new ArrayList<NetlinkRequest>();
-            for (var flow : socket.dump(request, NFGENMSG)) {
+            for (var flow : socket.dump(list(family, transport, server), NFGENMSG)) {
                 var asked = flow.bytes(CTA_TUPLE_ORIG);
                 var answered = flow.bytes(CTA_TUPLE_REPLY);
                 if (asked.isEmpty() || answered.isEmpty() || protocol(asked.get()) != transport) {

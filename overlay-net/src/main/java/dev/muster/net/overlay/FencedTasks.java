@@ -2,7 +2,6 @@ package dev.muster.net.overlay;
 
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.net.lb.FenceTable;
-import dev.muster.net.link.Connections;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
@@ -12,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Drops the packets of a network's fenced tasks, and ends the connections to them. The overlay calls this class under its lock. */
+/** Drops the packets of a network's fenced tasks. The overlay calls this class under its lock. */
 final class FencedTasks {
     private static final System.Logger LOG = System.getLogger(FencedTasks.class.getName());
 
@@ -26,8 +25,7 @@ final class FencedTasks {
         this.inForce = adopted && FenceTable.exists(network) ? null : Set.of();
     }
 
-    /** @param host where the connections to published ports are translated */
-    void follow(NetworkTables tables, NetworkNamespace host) {
+    void follow(NetworkTables tables) {
         var fenced = tables.endpoints().values().stream()
                 .filter(NetworkEndpoint::getFenced)
                 .map(ServicePlan::address)
@@ -38,8 +36,6 @@ final class FencedTasks {
         // Some kernels have no tables for bridges. Even then, nothing is forwarded to these tasks.
         KernelErrors.tolerate(
                 "the packets of replaced tasks in network " + tables.name(), () -> FenceTable.write(network, fenced));
-        // Their clients' next packets are then refused, so they connect again.
-        (tables.ingress() ? host : network).run(() -> Connections.forgetStreams(fenced));
         inForce = fenced;
         LOG.log(
                 System.Logger.Level.INFO,

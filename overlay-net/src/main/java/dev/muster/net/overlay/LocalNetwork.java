@@ -3,7 +3,6 @@ package dev.muster.net.overlay;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.lb.VipTable;
 import dev.muster.net.lb.WrittenTable;
-import dev.muster.net.link.Connections;
 import dev.muster.net.link.Ipv6Router;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
@@ -46,6 +45,7 @@ public final class LocalNetwork implements AutoCloseable {
     private final VipFlows flows;
     private final SizeLimit sizeLimit;
     private final FencedTasks fenced;
+    private final LostStreams streams = new LostStreams();
 
     private NetworkTables tables;
     private NetworkNames names;
@@ -59,7 +59,6 @@ public final class LocalNetwork implements AutoCloseable {
     /** Addresses of sandboxes whose link or routes may have an outdated MTU. */
     private final Set<Ipv4> misfits = new TreeSet<>();
 
-    private Set<Ipv4> abandoned = Set.of();
     private Set<Ipv4> tasks = Set.of();
     /** Null: unknown, to be read from the kernel. */
     private @Nullable ForwardingState inForce;
@@ -176,7 +175,7 @@ public final class LocalNetwork implements AutoCloseable {
         leftovers.due(plugged).forEach(bridge::unplug);
     }
 
-    void program(NetworkTables next, NetworkNamespace host) {
+    void program(NetworkTables next) {
         if (complete && next.equals(tables)) {
             return;
         }
@@ -190,20 +189,13 @@ public final class LocalNetwork implements AutoCloseable {
         translate();
         names = NetworkNames.of(tables);
         flows.follow(tables, balance);
-        fenced.follow(tables, host);
+        fenced.follow(tables);
         complete = true;
     }
 
-    /** Forgets the connections to tasks that managers have given up, if their host does not answer either. */
-    public void abandon(Set<String> silentHosts) {
-        var lostTasks = tables.endpoints().values().stream()
-                .filter(task -> !ServicePlan.takesClients(task) && silentHosts.contains(task.getUnderlayAddress()))
-                .map(ServicePlan::address)
-                .collect(Collectors.toSet());
-        if (!vips.isEmpty() && !abandoned.containsAll(lostTasks)) {
-            bridge.namespace().run(() -> Connections.forgetStreams(lostTasks));
-        }
-        abandoned = lostTasks;
+    /** Ends the connections to tasks that are gone. The host's rules must be up to date too, or they might choose the same tasks again. */
+    void endLostStreams(Set<String> silentHosts, NetworkNamespace host) {
+        streams.follow(tables, silentHosts, tables.ingress() ? host : bridge.namespace());
     }
 
     /** The addresses of all tasks, on all nodes. */

@@ -105,11 +105,11 @@ public final class LocalNetworks implements AutoCloseable {
     }
 
     /**
-     * Applies one network's tables, and returns the network.
+     * Applies one network's tables.
      *
      * @param attached the attachments of the present sandboxes; some may have joined the network under an earlier daemon
      */
-    public LocalNetwork program(NetworkTables tables, List<NetworkAttachment> attached) {
+    public void program(NetworkTables tables, List<NetworkAttachment> attached) {
         var present = networks.get(tables.id());
         if (present != null && !present.fits(tables)) {
             networks.remove(tables.id());
@@ -128,8 +128,16 @@ public final class LocalNetworks implements AutoCloseable {
             }
         }
         needCheck |= present.fit(tables, host.mtu().getAsInt());
-        present.program(tables, host.host());
-        return present;
+        present.program(tables);
+    }
+
+    /** See {@link LocalNetwork#endLostStreams}. */
+    public void endLostStreams(Set<String> silentHosts, List<NodeProblem> problems) {
+        networks.values()
+                .forEach(network -> KernelErrors.attempt(
+                        problems,
+                        Part.ofNetwork(network.tables()),
+                        () -> network.endLostStreams(silentHosts, host.host())));
     }
 
     /** Whether a network was resized, or opened with containers on it, since the last call. Their links may need repair. */
