@@ -269,6 +269,15 @@ final class PortsKernelTest {
                 .hasMessageContaining("host port 8099/tcp is in use by a process of this host");
         assertThat(cluster.overlays.get("a").sandboxes()).doesNotContain("pub2");
 
+        cluster.traffic.serveTcp(cluster.hosts.get("a"), "127.0.0.53", 8053, "a stub");
+        var beside = published(
+                "beside",
+                25,
+                List.of(hostPort(8053, 7000).toBuilder().setHostIp("10.88.0.1").build()));
+        cluster.traffic.serveTcp(cluster.enter(beside), 7000, "beside");
+        assertThat(Traffic.ask(cluster.client, "10.88.0.1", 8053)).startsWith("beside ");
+        assertThat(Traffic.ask(cluster.hosts.get("a"), "127.0.0.53", 8053)).startsWith("a stub ");
+
         cluster.overlays.get("a").detach("pub");
         assertThat(Traffic.ask(cluster.client, "10.88.0.1", 8088)).isEqualTo("Connection refused");
         assertThat(published("pub2", 24, List.of(fixed)).hostPorts()).containsExactly(fixed);

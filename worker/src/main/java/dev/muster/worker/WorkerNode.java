@@ -83,7 +83,7 @@ public final class WorkerNode implements AutoCloseable {
     private final NodeDescription host;
     private final HostWatch hostWatch;
     private final CdiDirectories devices;
-    private final HostPorts hostPorts = new HostPorts(Path.of("/proc/self/net"));
+    private final HostPorts hostPorts = new HostPorts(Path.of("/proc"));
     private volatile Optional<TlsContexts> tls = Optional.empty();
     private final DescriptionParts listeners = new DescriptionParts();
     private volatile Agent agent;

@@ -80,7 +80,7 @@ public record PortChoice(
                     return !taken.contains(port) && !mesh.contains(port) && !fixed.contains(port);
                 });
         return host.call(() -> candidates
-                        .filter(number -> free(range.getProtocol(), number).isPresent())
+                        .filter(number -> free(range, number).isPresent())
                         .findFirst())
                 .orElseThrow(() -> OverlayException.temporary("all host ports " + range.getPublishedPort() + "-"
                         + range.getLastPublishedPort() + "/" + name(range) + " are in use: publish a larger range"));
@@ -92,7 +92,7 @@ public record PortChoice(
     private int probe(PortConfig port, Set<PublishedPort> taken) {
         int wanted = port.getPublishedPort();
         for (int attempt = 0; attempt < PROBES; attempt++) {
-            var free = host.call(() -> free(port.getProtocol(), wanted));
+            var free = host.call(() -> free(port, wanted));
             if (free.isEmpty()) {
                 throw OverlayException.portInUse("host port " + wanted + "/" + name(port)
                         + " is in use by a process of this host: stop it, or publish another port");
@@ -120,9 +120,20 @@ public record PortChoice(
         return new PublishedPort(port.getProtocol(), port.getPublishedPort()).protocolName();
     }
 
+    /** A port on one IPv4 address leaves the listeners on other addresses alone. */
+    private static Optional<Integer> free(PortConfig port, int number) {
+        var address = port.getHostIp();
+        return address.isEmpty() || address.contains(":")
+                ? free(port.getProtocol(), number)
+                : free(port.getProtocol(), new InetSocketAddress(InetAddress.ofLiteral(address), number));
+    }
+
     /** A port that no process of the host uses. SCTP cannot be probed from Java. */
     public static Optional<Integer> free(PortProtocol protocol, int port) {
-        var address = new InetSocketAddress((InetAddress) null, port);
+        return free(protocol, new InetSocketAddress((InetAddress) null, port));
+    }
+
+    private static Optional<Integer> free(PortProtocol protocol, InetSocketAddress address) {
         try {
             if (protocol == PortProtocol.PROTOCOL_UDP) {
                 try (var channel = DatagramChannel.open(StandardProtocolFamily.INET)) {

@@ -195,7 +195,7 @@ public final class Destinations {
             // The scheduler lets a task try a port that another program has. Data must not move for such a try.
             for (var port : use.revision().getEndpoint().getPortsList()) {
                 if (PortAddresses.isOnHost(port)
-                        && HostListeners.ports(node, port.getProtocol()).contains(port.getPublishedPort())) {
+                        && !HostListeners.displaced(node, port).isEmpty()) {
                     return Optional.of(NodeName.of(state, node.getId()) + " has port " + port.getPublishedPort()
                             + " in use, which service " + use.serviceName() + " needs");
                 }

@@ -16,7 +16,9 @@ import dev.muster.manager.state.settings.OwnPorts;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * cluster itself needs. Pure.
  */
 final class PublishedPorts {
-    /** The maximum number of hosts that a message names. */
+    /** The maximum number of listeners that a message names. */
     private static final int MAX_NAMED = 3;
 
     private record Port(int number, PortProtocol protocol) {
@@ -68,24 +70,43 @@ final class PublishedPorts {
         }
     }
 
-    /** Refuses mesh ports on which a process of some host listens. Host-mode ports are checked by their node. */
+    /** Refuses mesh ports that would take the traffic of a host's process. Host-mode ports are checked by their node. */
     static void requireNoListener(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
-        var had = before.getPortsList().stream().map(Port::of).collect(Collectors.toSet());
         for (var port : wanted.getPortsList()) {
-            if (!PortAddresses.isIngress(port) || had.contains(Port.of(port))) {
+            if (!PortAddresses.isIngress(port) || before.getPortsList().stream().anyMatch(had -> covers(had, port))) {
                 continue;
             }
-            var hosts = HostListeners.at(withoutProxyAt(state, port), port.getProtocol(), port.getPublishedPort());
-            if (!hosts.isEmpty()) {
-                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/"
+            var owners = port.getHostIp().isEmpty() ? Map.<String, Node>of() : state.nodesAt(port.getHostIp());
+            var listeners = new TreeSet<String>();
+            boolean elsewhere = port.getHostIp().isEmpty();
+            for (var node : withoutProxyAt(state, port)) {
+                // Another node does not have the address of this one.
+                if (owners.isEmpty() || owners.containsKey(node.getId())) {
+                    for (var listener : HostListeners.displaced(node, port)) {
+                        listeners.add(HostListeners.describe(node, listener));
+                        elsewhere &= !listener.getAddress().isEmpty();
+                    }
+                }
+            }
+            if (!listeners.isEmpty()) {
+                throw ControlFailure.invalid("port " + PortAddresses.prefix(port) + port.getPublishedPort() + "/"
                         + LetterCase.word(port.getProtocol(), "PROTOCOL_")
-                        + " cannot be published: a process of "
-                        + String.join(", ", hosts.subList(0, Math.min(MAX_NAMED, hosts.size())))
-                        + (hosts.size() > MAX_NAMED ? " and " + (hosts.size() - MAX_NAMED) + " other hosts" : "")
-                        + " listens there, and the service would take its place. Choose another published port, or"
-                        + " stop the process or its container and try again a few seconds later");
+                        + " cannot be published: the service would take the place of "
+                        + listeners.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                        + (listeners.size() > MAX_NAMED ? " and " + (listeners.size() - MAX_NAMED) + " more" : "")
+                        + ". Choose another published port"
+                        + (elsewhere
+                                ? ", publish it on one address (ADDRESS:" + port.getPublishedPort() + ":"
+                                        + port.getTargetPort() + ")"
+                                : "")
+                        + ", or stop the listener and try again a few seconds later");
             }
         }
+    }
+
+    private static boolean covers(PortConfig had, PortConfig port) {
+        return Port.of(had).equals(Port.of(port))
+                && (had.getHostIp().isEmpty() || had.getHostIp().equals(port.getHostIp()));
     }
 
     /** A proxy gives up its ports with the last route, and a route that stays is a conflict of its own. */

@@ -1,9 +1,12 @@
 package dev.muster.manager.state.settings;
 
+import dev.muster.api.HostListener;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.api.PortAddresses;
+import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import java.util.Collection;
+import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -22,12 +25,32 @@ public final class HostListeners {
         return protocol == PortProtocol.PROTOCOL_UDP ? host.getUdpPortsList() : host.getTcpPortsList();
     }
 
-    /** The names of the hosts with a process at this port, in order. */
-    public static List<String> at(Collection<Node> nodes, PortProtocol protocol, int port) {
-        return nodes.stream()
-                .filter(node -> ports(node, protocol).contains(port))
-                .map(node -> node.getDescription().getHostname())
-                .sorted()
+    /** The listeners of one host whose traffic this port would take. One that the host has not described may have any address. */
+    public static List<HostListener> displaced(Node node, PortConfig port) {
+        if (!ports(node, port.getProtocol()).contains(port.getPublishedPort())) {
+            return List.of();
+        }
+        var described = node.getDescription().getListenersList().stream()
+                .filter(one -> one.getProtocol() == port.getProtocol() && one.getPort() == port.getPublishedPort())
                 .toList();
+        if (described.isEmpty()) {
+            return List.of(
+                    HostListener.newBuilder().setPort(port.getPublishedPort()).build());
+        }
+        return described.stream()
+                .filter(one -> port.getHostIp().isEmpty()
+                        || one.getAddress().isEmpty()
+                        || one.getAddress()
+                                .equals(InetAddress.ofLiteral(port.getHostIp()).getHostAddress()))
+                .toList();
+    }
+
+    /** For users, such as "dnsmasq at 127.0.0.1:53 on node-1". */
+    public static String describe(Node node, HostListener listener) {
+        var where = PortAddresses.prefix(
+                PortConfig.newBuilder().setHostIp(listener.getAddress()).build());
+        return (listener.getProcess().isEmpty() ? "a process" : listener.getProcess())
+                + (where.isEmpty() ? "" : " at " + where + listener.getPort())
+                + " on " + node.getDescription().getHostname();
     }
 }

@@ -20,6 +20,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.service.revision.SpecChange;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,9 +133,36 @@ class ServiceAdmissionTest {
 
         assertThatThrownBy(() -> fixture.service(publishing(22)))
                 .hasMessageStartingWith(
-                        "port 22/tcp cannot be published: a process of w1 listens there, and the service"
-                                + " would take its place");
+                        "port 22/tcp cannot be published: the service would take the place of a process on w1.");
         fixture.service(publishing(22, PortProtocol.PROTOCOL_UDP, PublishMode.PUBLISH_INGRESS));
+    }
+
+    @Test
+    void aListenerOnOneAddressLeavesThePortFreeOnTheOthers() {
+        fixture.change(changes -> {
+            var worker = fixture.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
+            worker.getDescriptionBuilder()
+                    .addTcpPorts(53)
+                    .addListenersBuilder()
+                    .setProtocol(PortProtocol.PROTOCOL_TCP)
+                    .setPort(53)
+                    .setAddress("127.0.0.53")
+                    .setProcess("resolved");
+            return changes.update(worker.build());
+        });
+        Function<String, ServiceSpec.Builder> on = address -> {
+            var spec = publishing(53);
+            spec.getEndpointBuilder().getPortsBuilder(0).setHostIp(address);
+            return spec;
+        };
+
+        assertThatThrownBy(() -> fixture.service(on.apply("")))
+                .hasMessageContainingAll("the place of resolved at 127.0.0.53:53 on w1", "publish it on one address");
+        assertThatThrownBy(() -> fixture.service(on.apply("127.0.0.53")))
+                .hasMessageStartingWith("port 127.0.0.53:53/tcp cannot");
+        var service = fixture.service(on.apply("192.0.2.7"));
+        assertThatThrownBy(() -> update(service, on.apply("127.0.0.53").build()))
+                .hasMessageContaining("resolved");
     }
 
     @Test
