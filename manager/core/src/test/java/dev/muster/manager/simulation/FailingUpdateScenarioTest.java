@@ -9,6 +9,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.update.UpdateReconciler;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
@@ -94,6 +95,25 @@ class FailingUpdateScenarioTest {
         web.updateTo("shaky");
         assertThat(cluster.trace().text())
                 .contains("  5 s  web paused: update paused due to failure or early termination of task web.1b\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TASK_COMPLETE, 1, false", "TASK_FAILED, 1, true", "TASK_COMPLETE, 2, true"})
+    void aShortRunThatAnUpdateStartsIsNoProblemUnlessItFailsOrLeavesSlotsOut(
+            TaskState end, int replicas, boolean problem) {
+        cluster.agents().image("short", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), end));
+        var spec = Specs.replicated("web", replicas).setUpdate(Specs.update(1, Duration.ofSeconds(3)));
+        spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.create(spec);
+        cluster.run(Web.LONG);
+
+        web.updateTo("short");
+
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.PAUSED);
+        assertThat(ServiceHealth.of(cluster.state(), cluster.service("web"), cluster.now())
+                        .mark()
+                        .isTrouble())
+                .isEqualTo(problem);
     }
 
     @Test

@@ -65,7 +65,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                 .or(() -> waiting(SlotHealth.of(slots, Kind.WAITING).toList()))
                 .or(() -> unhealthy(state, service))
                 .or(() -> failingCanary(service))
-                .or(() -> paused(state, service))
+                .or(() -> paused(state, service).filter(_ -> !hasOnlyCompleted(state, service, slots)))
                 .or(() -> blocked(service))
                 .or(() -> stalled(state, service, slots).filter(_ -> !Hooks.isUnfinished(service)))
                 .or(() -> outdated(state, Canaries.stable(service), slots))
@@ -141,6 +141,18 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                 UpdateMessages.isRollback(status) ? "has a paused rollback" : "has a paused update",
                 text,
                 pause.is(Code.ON_REQUEST) ? Cause.of(pause) : Cause.NONE));
+    }
+
+    /**
+     * As in Swarm, a task that completes early pauses its update. That is no trouble if it is not meant to restart, and
+     * no slot is left to update: schedulers such as swarm-cronjob start each run by an update.
+     */
+    private static boolean hasOnlyCompleted(ClusterState state, Service service, List<SlotHealth> slots) {
+        return Explained.of(service.getUpdateStatus()).is(Code.TASK_FAILED)
+                && service.getUpdateProgress().getFailedTasksList().stream()
+                        .allMatch(id -> SlotHealth.of(slots, Kind.ENDED)
+                                .anyMatch(slot -> slot.task().getId().equals(id)))
+                && slots.stream().noneMatch(slot -> Dirtiness.dirty(state, service, slot.task()));
     }
 
     /** An update keeps the old tasks while it waits, so no task tells that its dependency will not come. */
