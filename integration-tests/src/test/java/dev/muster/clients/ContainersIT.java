@@ -53,6 +53,21 @@ class ContainersIT {
 
     @Test
     @Order(2)
+    void theNameOfAServiceOrATaskMeansAContainerOnlyForMuster() {
+        var id = type(1, "docker inspect -f '{{.Id}}' box.1");
+        var task = type(1, "docker inspect -f '{{index .Config.Labels \"com.docker.swarm.task.id\"}}' box.1");
+
+        assertThat(type(1, "docker inspect -f '{{.Spec.Name}}' box")).isEqualTo("box");
+        assertThat(type(1, "docker inspect -f '{{.Status.ContainerStatus.ContainerID}}' " + task))
+                .isEqualTo(id);
+        assertThat(type(1, "muster inspect -f '{{.Id}}' " + task)).isEqualTo(id);
+        assertThat(type(WORKER, "muster inspect -f '{{.Name}}' box")).startsWith("/box.");
+        assertThat(type(1, "docker exec " + id.substring(0, 12) + " cat /proc/self/mountinfo"))
+                .contains("/containers/" + id + "/hostname ");
+    }
+
+    @Test
+    @Order(2)
     void statsAreTheFiguresOfTheCgroup() throws IOException {
         var json = type(
                 1,

@@ -36,6 +36,10 @@ import java.util.random.RandomGenerator;
 public final class DockerContainers {
     private static final System.Logger LOG = System.getLogger(DockerContainers.class.getName());
     private static final int ID_SEGMENT = 2;
+    private static final String INSPECT = ContainerApi.CONTAINER + "/json";
+
+    /** The header Host of every version of the {@code muster} command. */
+    private static final String OWN_COMMAND = "muster";
 
     private final Containers containers;
     private final Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec;
@@ -112,11 +116,26 @@ public final class DockerContainers {
 
     private void forward(DockerRequest request, Route route) throws IOException {
         var location = locate(request.id());
+        if (route.pattern().equals(INSPECT) && meansOtherObject(request, location)) {
+            throw new HttpFailure(
+                    404, String.valueOf(Containers.none(request.id()).getMessage()));
+        }
         var segments = request.exchange().path().split("/", -1);
         segments[ID_SEGMENT] = location.containerId();
         var action =
                 Optional.of(route.rule().action()).filter(_ -> route.rule().recorded() == Recorded.CONTAINER_ACTION);
         location.serve(request.exchange(), String.join("/", segments), action);
+    }
+
+    /**
+     * Whether the client has named the container's service or task. {@code docker inspect} shows these only if there is
+     * no such container. A name with a dot, such as SERVICE.SLOT, means nothing else.
+     */
+    private static boolean meansOtherObject(DockerRequest request, ContainerLocation location) {
+        return !location.task().getServiceId().isEmpty()
+                && !request.id().contains(".")
+                && !location.containerId().startsWith(request.id())
+                && !request.exchange().header("Host").equals(Optional.of(OWN_COMMAND));
     }
 
     /** A full name or id is looked up on this node first, which works even if no other node answers. */
