@@ -69,7 +69,7 @@ public final class TaskDirectories {
 
     /** The host's path of one of a container's network files below /etc; empty if it has none now. */
     public Optional<Path> networkFile(String taskId, String name) {
-        return Optional.of(memory.networkFiles(taskId).resolve(name)).filter(Files::exists);
+        return memory.networkFile(taskId, name);
     }
 
     Path configs(String taskId) {

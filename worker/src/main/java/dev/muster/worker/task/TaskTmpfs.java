@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
@@ -12,10 +13,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Holds containers' files that are useless after a reboot, below one directory. Each task has a small tmpfs with its
@@ -47,7 +50,7 @@ final class TaskTmpfs {
      * @return the paths by name
      */
     Map<String, Path> writeNetworkFiles(String taskId, Map<String, List<String>> files) {
-        var place = networkFiles(taskId);
+        var place = directory(taskId).resolve(NETWORK);
         var paths = new TreeMap<String, Path>();
         try {
             remove(place);
@@ -57,8 +60,9 @@ final class TaskTmpfs {
                 size += String.join("\n", lines).getBytes(StandardCharsets.UTF_8).length;
             }
             Mounts.mount("muster-task", place, "tmpfs", FLAGS, "mode=0755,nr_inodes=16,size=" + size);
+            var inside = Files.createDirectories(networkFiles(taskId));
             for (var file : files.entrySet()) {
-                var path = place.resolve(file.getKey());
+                var path = inside.resolve(file.getKey());
                 Files.write(path, file.getValue(), StandardCharsets.UTF_8);
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r--r--"));
                 paths.put(file.getKey(), path);
@@ -69,8 +73,17 @@ final class TaskTmpfs {
         }
     }
 
-    Path networkFiles(String taskId) {
-        return directory(taskId).resolve(NETWORK);
+    /** Earlier versions wrote the files to the top of the tmpfs. */
+    Optional<Path> networkFile(String taskId, String name) {
+        return Stream.of(networkFiles(taskId), directory(taskId).resolve(NETWORK))
+                .map(place -> place.resolve(name))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** Programs find the id of their container as {@code containers/ID/} in /proc/self/mountinfo, as in Docker. */
+    private Path networkFiles(String taskId) {
+        return directory(taskId).resolve(NETWORK, "containers", ContainerIds.of(taskId));
     }
 
     /** Mounts shared memory that other containers can have too. */

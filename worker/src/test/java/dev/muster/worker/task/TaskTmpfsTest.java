@@ -104,6 +104,19 @@ class TaskTmpfsTest {
         assertThat(plan.mounts()).hasSize(3);
     }
 
+    @Test
+    void aNetworkFileNamesItsContainerAndIsAlsoFoundWhereEarlierVersionsWroteIt() throws IOException {
+        var hostname = bind(prepared(task(1, TASK_RUNNING, container().build())), "/etc/hostname")
+                .source();
+        var top = directory.resolve("run/tasks").resolve(id(1)).resolve("network");
+
+        assertThat(top.relativize(hostname)).hasToString("containers/" + ContainerIds.of(id(1)) + "/hostname");
+        assertThat(lab.directories.networkFile(id(1), "hostname")).contains(hostname);
+
+        var old = Files.move(hostname, top.resolve("hostname"));
+        assertThat(lab.directories.networkFile(id(1), "hostname")).contains(old);
+    }
+
     /** As the first releases have left them. */
     @Test
     void plainFilesOfAnEarlierVersionGoToo() throws IOException {
