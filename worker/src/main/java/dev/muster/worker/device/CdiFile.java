@@ -117,10 +117,11 @@ final class CdiFile {
         known(node, "path", "hostPath", "type", "major", "minor", "fileMode", "permissions", "uid", "gid");
         String path = text(node, "path", PATH, "");
         text(node, "type", "[bcu]", "c");
+        String access = text(node, "permissions", "[rwm]{1,3}|none", DeviceRules.ALL_PERMISSIONS);
         return new DeviceEdits.File(
                 text(node, "hostPath", PATH, path),
                 path,
-                text(node, "permissions", "[rwm]{1,3}", DeviceRules.ALL_PERMISSIONS),
+                access.equals("none") ? "" : access,
                 // Go's file modes have the type in their high bits.
                 optionalNumber(node, "fileMode").map(mode -> mode & 0777),
                 optionalNumber(node, "uid"),

@@ -16,7 +16,7 @@ public record DeviceEdits(List<String> env, List<File> files, List<Mount> mounts
     /**
      * A device file. Its type and numbers are always those on the host, where they can change with each boot.
      *
-     * @param access any of r, w and m
+     * @param access any of r, w and m; empty if the file only exists, and cannot be opened
      */
     public record File(
             String hostPath, String path, String access, Optional<Long> mode, Optional<Long> uid, Optional<Long> gid) {}

@@ -74,10 +74,7 @@ final class HostDevices {
 
     /** As in Docker and Podman, the container's user owns a device for which the CDI file names no owner. */
     private static List<HostDevice> find(DeviceEdits.File file, ContainerUser user) {
-        var wanted = Device.newBuilder()
-                .setSource(file.hostPath())
-                .setTarget(file.path())
-                .setPermissions(file.access());
+        var wanted = Device.newBuilder().setSource(file.hostPath()).setTarget(file.path());
         return find(wanted.build()).stream()
                 .map(found -> new HostDevice(
                         found.path(),
@@ -87,7 +84,7 @@ final class HostDevices {
                         file.mode().map(Long::intValue).orElse(found.mode()),
                         file.uid().orElse(user.uid() > 0 ? user.uid() : found.uid()),
                         file.gid().orElse(user.gid() > 0 ? user.gid() : found.gid()),
-                        found.access()))
+                        file.access()))
                 .toList();
     }
 

@@ -89,7 +89,9 @@ final class OciDevices {
         allow(rules, "c", 5L, 1L, ALL); // console
         allow(rules, "c", 5L, 2L, ALL); // ptmx
         allow(rules, "c", 136L, null, ALL); // pts
-        devices.forEach(device -> allow(rules, device.type(), device.major(), device.minor(), device.access()));
+        devices.stream()
+                .filter(device -> !device.access().isEmpty())
+                .forEach(device -> allow(rules, device.type(), device.major(), device.minor(), device.access()));
         more.stream()
                 .map(DeviceRules.CGROUP_RULE::matcher)
                 .filter(Matcher::matches)

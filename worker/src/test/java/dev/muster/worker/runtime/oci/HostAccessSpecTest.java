@@ -86,6 +86,15 @@ class HostAccessSpecTest {
     }
 
     @Test
+    void aDeviceWithoutPermissionsExistsAndHasNoRule() throws IOException {
+        JsonNode linux = write(
+                        ContainerSpec.getDefaultInstance(), new HostDevice("/dev/usb", "c", 188, 3, 0660, 0, 20, ""))
+                .path("linux");
+        assertThat(linux.path("devices").toString()).contains("/dev/usb");
+        assertThat(linux.at("/resources/devices").toString()).doesNotContain("188");
+    }
+
+    @Test
     void givesTheDevicesThatItIsTold() throws IOException {
         JsonNode linux = write(
                         ContainerSpec.getDefaultInstance(), new HostDevice("/dev/usb", "c", 188, 3, 0660, 0, 20, "rw"))
