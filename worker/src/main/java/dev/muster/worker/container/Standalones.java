@@ -149,6 +149,7 @@ public final class Standalones implements AutoCloseable {
                 .setId(one.work().id())
                 .addAllWarnings(KernelSettingsRules.warnings(spec, parts.kept().hasCgroup2()))
                 .addAllWarnings(parts.kept().limitWarnings(spec))
+                .addAllWarnings(parts.kept().deviceWarnings(spec))
                 .build();
     }
 

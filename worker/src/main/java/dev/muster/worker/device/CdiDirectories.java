@@ -104,6 +104,11 @@ public final class CdiDirectories {
                 .reduce(DeviceEdits.NONE, DeviceEdits::and);
     }
 
+    /** See {@link DeviceRequests#warning}. */
+    public Optional<String> warning(List<DeviceRequest> requests) {
+        return requests.isEmpty() ? Optional.empty() : DeviceRequests.warning(requests, List.of(), read().devices());
+    }
+
     private DeviceFailure missing(DeviceRequest request, DeviceCatalog catalog) {
         long single =
                 catalog.devices().stream().filter(device -> !device.getGroup()).count();

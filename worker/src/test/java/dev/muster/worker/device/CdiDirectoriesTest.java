@@ -62,6 +62,33 @@ class CdiDirectoriesTest {
     }
 
     @Test
+    void aRequestForAnyGpuGetsAWarningOnlyIfThereAreSeveralVendors() throws IOException {
+        var any = DeviceRequest.newBuilder().setCount(1);
+        write("etc/nvidia.yaml", TWO_GPUS);
+        write("etc/other.yaml", TWO_GPUS.replace("nvidia.com", "management.nvidia.com"));
+        assertThat(directories.warning(List.of(any.build()))).isEmpty();
+
+        write(
+                "etc/amd.yaml",
+                "{cdiVersion: 0.7.0, kind: amd.com/gpu, devices: [{name: 0, containerEdits: {deviceNodes: [{path: /dev/full}]}}]}");
+
+        assertThat(directories.warning(List.of(any.build())).orElseThrow()).contains("amd.com/gpu, nvidia.com/gpu");
+        assertThat(directories.warning(List.of(any.setDriver("nvidia").build())))
+                .isEmpty();
+    }
+
+    @Test
+    void aDeviceMayHaveNoPermissions() throws IOException {
+        write("etc/nvidia.yaml", TWO_GPUS.replace("/dev/null", "/dev/null, permissions: none"));
+
+        assertThat(directories
+                        .edits(List.of(DeviceRequests.named("nvidia.com/gpu=all")))
+                        .files())
+                .map(DeviceEdits.File::access)
+                .containsExactly("", "rwm");
+    }
+
+    @Test
     void aGpuIsReservedByItsUuidAndSharedByAnyName() throws IOException {
         write("etc/nvidia.yaml", "\uFEFF" + TWO_GPUS.replace("\n", "\r\n"));
         write("etc/other.yaml", TWO_GPUS.replace("nvidia.com", "management.nvidia.com"));

@@ -7,6 +7,7 @@ import dev.muster.api.TaskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -201,6 +202,29 @@ public final class DeviceRequests {
                 .filter(name -> DeviceNames.id(name).equals(DeviceNames.id(wanted))
                         && DeviceNames.matches(DeviceNames.kind(wanted), DeviceNames.kind(name)))
                 .findFirst();
+    }
+
+    /**
+     * A warning if the choice of a vendor is left open, and there are several. An image usually suits only one.
+     *
+     * @param reserved the generic resources that are reserved besides the requests
+     */
+    public static Optional<String> warning(
+            List<DeviceRequest> requests, List<GenericResource> reserved, List<NodeDevice> devices) {
+        boolean anyVendor = Stream.concat(
+                        requests.stream().map(DeviceRequests::kind),
+                        reserved.stream().flatMap(resource -> DeviceNames.kind(resource).stream()))
+                .anyMatch(DeviceNames.GPU::equals);
+        var kinds = devices.stream()
+                .flatMap(device -> device.getNamesList().stream()
+                        .map(DeviceNames::kind)
+                        .filter(kind -> DeviceNames.matches(DeviceNames.GPU, kind))
+                        .limit(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return anyVendor && kinds.size() > 1
+                ? Optional.of("the GPU may be of any of these kinds: " + String.join(", ", kinds)
+                        + ". Name the one that the image supports as the driver, such as driver=" + kinds.getLast())
+                : Optional.empty();
     }
 
     /** Those of the requests that a node with these devices cannot meet. */

@@ -22,6 +22,9 @@ public final class NameRules {
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N}_-][\\p{L}\\p{M}\\p{N}_.-]*");
 
+    private static final String PER_TASK =
+            ". An alias cannot have placeholders: to name each task, put them into hostname";
+
     private NameRules() {}
 
     /** Checks one name; {@code what} says what it is for. */
@@ -46,7 +49,10 @@ public final class NameRules {
         problems.addAll(each(
                 "extra host",
                 spec.getHostsList().stream().flatMap(line -> words(line).skip(1))));
-        problems.addAll(each("network alias", networks.stream().flatMap(network -> network.getAliasesList().stream())));
+        networks.stream()
+                .flatMap(network -> network.getAliasesList().stream())
+                .forEach(alias -> each("network alias", Stream.of(alias))
+                        .forEach(problem -> problems.add(problem + (alias.contains("{{") ? PER_TASK : ""))));
         problems.addAll(problems(spec.getDns()));
         return problems;
     }

@@ -34,6 +34,15 @@ class NameRulesTest {
     }
 
     @Test
+    void anAliasWithAPlaceholderPointsToTheHostname() {
+        assertThat(problems("db-{{.Task.Slot}}"))
+                .filteredOn(problem -> problem.contains("network alias"))
+                .singleElement()
+                .asString()
+                .endsWith("put them into hostname");
+    }
+
+    @Test
     void aLineOfAFileMayHaveSeveralWordsButNoSecondLine() {
         var spec = ContainerSpec.newBuilder().addHosts("::1 a b");
         spec.getDnsBuilder().addSearch(".").addSearch("a b").addOptions("ndots:2 no-tld-query");

@@ -247,7 +247,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     /** The additional operations that stand-alone containers need. */
     public KeptContainers kept() {
-        return new KeptContainers(disks, tasks, inputs, host, this::release);
+        return new KeptContainers(disks, tasks, inputs, host, cdi, this::release);
     }
 
     private void release(String containerId) {

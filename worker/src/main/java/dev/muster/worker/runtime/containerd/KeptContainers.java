@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import dev.muster.api.ContainerLimits;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.oci.HostFeatures;
 import dev.muster.worker.runtime.oci.OciResources;
@@ -19,6 +20,7 @@ public final class KeptContainers {
     private final ContainerTasks tasks;
     private final InputPipes inputs;
     private final HostFeatures host;
+    private final CdiDirectories cdi;
     private final Consumer<String> release;
 
     KeptContainers(
@@ -26,11 +28,13 @@ public final class KeptContainers {
             ContainerTasks tasks,
             InputPipes inputs,
             HostFeatures host,
+            CdiDirectories cdi,
             Consumer<String> release) {
         this.disks = disks;
         this.tasks = tasks;
         this.inputs = inputs;
         this.host = host;
+        this.cdi = cdi;
         this.release = release;
     }
 
@@ -41,6 +45,11 @@ public final class KeptContainers {
     /** Names the limits of the spec that this host cannot enforce. */
     public List<String> limitWarnings(StandaloneSpec spec) {
         return OciResources.warnings(spec, host);
+    }
+
+    /** Says if the spec leaves open which vendor's GPU the container gets. */
+    public List<String> deviceWarnings(StandaloneSpec spec) {
+        return cdi.warning(spec.getContainer().getDeviceRequestsList()).stream().toList();
     }
 
     public void makeFiles(String containerId, ImageHandle image) {

@@ -2,13 +2,18 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Names;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.CsiLabel;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.UnenforcedLimits;
+import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
@@ -21,9 +26,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Advice on settings that are valid, but will not do what their author expects of another program. Pure. */
+/** Advice on settings that are valid, but will not do what their author expects. Pure. */
 public final class ServiceAdvice {
     private static final Pattern TRAEFIK_HOST = Pattern.compile("Host(?:\\([`\"]|:)([\\w.*-]++)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ ?\\.(Task|Service|Node)\\.[\\w.]{1,40} ?}}");
     private static final String ANY_HOST = "HOST";
 
     private ServiceAdvice() {}
@@ -51,9 +57,43 @@ public final class ServiceAdvice {
         if (spec.getTask().getResources().hasLimits()) {
             advice.addAll(unenforcedLimits(state, spec));
         }
+        if (DeviceRequests.anyIn(spec.getTask())) {
+            severalVendors(state, spec.getTask()).ifPresent(advice::add);
+        }
+        advice.addAll(placeholders(spec));
         return advice.stream()
                 .map(text -> ShownText.line("service " + Names.of(spec) + ": " + text))
                 .toList();
+    }
+
+    private static Optional<String> severalVendors(ClusterState state, TaskSpec task) {
+        var devices = state.nodes().values().stream()
+                .filter(Constraints.of(task.getPlacement().getConstraintsList())::matches)
+                .flatMap(node -> node.getDescription().getDevicesList().stream())
+                .toList();
+        return DeviceRequests.warning(
+                task.getContainer().getDeviceRequestsList(),
+                task.getResources().getReservations().getGenericList(),
+                devices);
+    }
+
+    private static List<String> placeholders(ServiceSpec spec) {
+        var container = spec.getTask().getContainer();
+        var advice = new ArrayList<String>();
+        Stream.of(
+                        container.getCommandList(),
+                        container.getArgsList(),
+                        container.getHealthcheck().getTestList())
+                .flatMap(List::stream)
+                .flatMap(word -> PLACEHOLDER.matcher(word).results())
+                .findFirst()
+                .ifPresent(found -> advice.add(found.group() + " is passed on as text in a command or a health check."
+                        + " Put it into an environment variable, and let a shell read that"));
+        if (Replicas.isGlobal(spec) && ReplicaIdentity.has(spec.getTask())) {
+            advice.add(
+                    "a global service has no numbers, so {{.Task.Slot}} is the ID of the node. For its name, use {{.Node.Hostname}}");
+        }
+        return advice;
     }
 
     private static List<String> unenforcedLimits(ClusterState state, ServiceSpec spec) {

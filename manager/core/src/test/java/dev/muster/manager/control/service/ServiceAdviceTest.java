@@ -3,6 +3,7 @@ package dev.muster.manager.control.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.container.DeviceNames;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.util.List;
@@ -46,6 +47,38 @@ class ServiceAdviceTest {
         assertThat(advice(behindTraefik(), traefik.build())).isEmpty();
         cluster.create(traefik);
         assertThat(advice(behindTraefik())).isEmpty();
+    }
+
+    @Test
+    void warnsOfPlaceholdersThatDoNotGiveWhatTheySeemTo() {
+        var member = Specs.service("db");
+        var container = member.getTaskBuilder().getContainerBuilder();
+        container.setHostname("db-{{.Task.Slot}}").addArgs("--format={{.Names}}");
+        assertThat(advice(member)).isEmpty();
+
+        container.addArgs("--name=db-{{ .Task.Slot }}");
+        assertThat(advice(member)).singleElement().asString().contains("{{ .Task.Slot }} is passed on as text");
+
+        var agent = Specs.global("agent");
+        agent.getTaskBuilder().getContainerBuilder().setHostname("agent-{{.Task.Slot}}");
+        assertThat(advice(agent)).singleElement().asString().contains("is the ID of the node");
+    }
+
+    @Test
+    void warnsIfAGpuOfSeveralVendorsWouldFit() {
+        for (var vendor : List.of("amd", "nvidia")) {
+            var node = Specs.node(vendor);
+            node.getDescriptionBuilder().addDevicesBuilder().addNames(vendor + ".com/gpu=0");
+            cluster.put(node.build());
+        }
+        var train = Specs.service("train");
+        var reserved = train.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+
+        reserved.addGeneric(DeviceNames.reservation("nvidia.com/gpu", 1));
+        assertThat(advice(train)).isEmpty();
+        reserved.setGeneric(0, DeviceNames.reservation("gpu", 1));
+        assertThat(advice(train)).singleElement().asString().contains("amd.com/gpu, nvidia.com/gpu");
+        assertThat(advice(Specs.constrained(train, "node.hostname==amd"))).isEmpty();
     }
 
     @Test
