@@ -1,6 +1,7 @@
 package dev.muster.worker.check;
 
 import dev.muster.api.NodeProblem;
+import dev.muster.api.container.MountRules;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.Volume;
@@ -55,7 +56,8 @@ final class Disks {
             }
         }
         for (var name : volumes.used()) {
-            for (var directory : List.of(volumes.root().resolve(name), volumes.content(name))) {
+            for (var directory :
+                    List.of(volumes.root().resolve(MountRules.directoryOfVolume(name)), volumes.content(name))) {
                 if (mounts.contains(directory) && next.size() < MAX_DISKS) {
                     next.put(directory, ofVolume(name, directory));
                 }

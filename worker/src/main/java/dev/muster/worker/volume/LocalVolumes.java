@@ -99,7 +99,7 @@ public final class LocalVolumes {
     }
 
     private Volume createLocked(VolumeRequest request) {
-        var directory = root.resolve(request.name());
+        var directory = VolumeFile.directory(root, request.name());
         var present = VolumeFile.read(directory);
         if (present.isPresent()) {
             request.requireMatch(present.get());
@@ -133,7 +133,7 @@ public final class LocalVolumes {
             SizeLimits.enforce(volume);
         } catch (VolumeFailure e) {
             if (VolumeContent.isEmpty(volume.mountpoint())) {
-                FileTrees.delete(root.resolve(volume.name()));
+                FileTrees.delete(VolumeFile.directory(root, volume.name()));
             }
             throw e;
         }
@@ -206,7 +206,7 @@ public final class LocalVolumes {
     }
 
     private void left(String name, boolean removeAnonymous) {
-        var directory = root.resolve(name);
+        var directory = VolumeFile.directory(root, name);
         var volume = VolumeFile.read(directory);
         if (volume.isEmpty()) {
             return;
@@ -272,7 +272,7 @@ public final class LocalVolumes {
 
     private void delete(Volume volume) {
         try {
-            removed.delete(root.resolve(volume.name()), !volume.anonymous() && volume.onThisDisk());
+            removed.delete(VolumeFile.directory(root, volume.name()), !volume.anonymous() && volume.onThisDisk());
             events.volume("destroy", volume.name());
         } catch (IOException e) {
             throw VolumeFailure.io("could not remove volume " + volume.name(), e);
@@ -289,9 +289,9 @@ public final class LocalVolumes {
     }
 
     public Optional<Volume> inspect(String name) {
-        return name.isEmpty() || name.startsWith(".") || name.indexOf('/') >= 0
+        return name.isEmpty() || name.startsWith(".")
                 ? Optional.empty()
-                : VolumeFile.read(root.resolve(name));
+                : VolumeFile.read(VolumeFile.directory(root, name));
     }
 
     /** All volumes, by name. */
@@ -347,7 +347,7 @@ public final class LocalVolumes {
 
     /** Where a volume has its files. */
     public Path content(String name) {
-        return root.resolve(name).resolve(CONTENT);
+        return VolumeFile.directory(root, name).resolve(CONTENT);
     }
 
     /** Users of a volume. */

@@ -47,7 +47,7 @@ final class PluginVolumes {
             for (var volume : volumes) {
                 var users = volume.resolve(JOURNAL).toFile().list();
                 for (var user : users == null ? new String[0] : users) {
-                    var use = new Use(volume.getFileName().toString(), user);
+                    var use = new Use(VolumeFile.name(volume), user);
                     journaled.add(use);
                     if (read(entry(use)).equals(RELEASED)) {
                         overdue.add(use);
@@ -140,7 +140,7 @@ final class PluginVolumes {
             if (first) {
                 write(use, RELEASED);
             }
-            VolumeFile.read(root.resolve(use.volume())).ifPresent(volume -> unmountNow(volume, use));
+            VolumeFile.read(VolumeFile.directory(root, use.volume())).ifPresent(volume -> unmountNow(volume, use));
         } catch (VolumeFailure e) {
             overdue.add(use);
             LOG.log(first ? Level.WARNING : Level.DEBUG, "{0}; retrying until it responds", e.getMessage());
@@ -200,7 +200,7 @@ final class PluginVolumes {
     }
 
     private Path entry(Use use) {
-        return root.resolve(use.volume()).resolve(JOURNAL).resolve(use.user());
+        return VolumeFile.directory(root, use.volume()).resolve(JOURNAL).resolve(use.user());
     }
 
     private static String read(Path entry) {
@@ -214,7 +214,7 @@ final class PluginVolumes {
 
     private void write(Use use, String text) {
         try {
-            Files.createDirectories(root.resolve(use.volume()).resolve(JOURNAL));
+            Files.createDirectories(VolumeFile.directory(root, use.volume()).resolve(JOURNAL));
             Files.writeString(
                     entry(use),
                     text,

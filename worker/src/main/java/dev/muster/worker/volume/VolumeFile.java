@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.DataCheck;
 import dev.muster.api.Ids;
+import dev.muster.api.container.MountRules;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,15 @@ final class VolumeFile {
 
     private VolumeFile() {}
 
+    /** The directory of a volume, among those of all volumes. */
+    static Path directory(Path root, String name) {
+        return root.resolve(MountRules.directoryOfVolume(name));
+    }
+
+    static String name(Path directory) {
+        return MountRules.volumeOfDirectory(directory.getFileName().toString());
+    }
+
     static Path of(Path directory) {
         return directory.resolve(NAME);
     }
@@ -38,7 +48,7 @@ final class VolumeFile {
         try {
             var root = JSON.readTree(Files.readAllBytes(file));
             return Optional.of(new Volume(
-                    directory.getFileName().toString(),
+                    name(directory),
                     map(root.path("options")),
                     map(root.path("labels")),
                     Instant.parse(root.path("createdAt").asText()),

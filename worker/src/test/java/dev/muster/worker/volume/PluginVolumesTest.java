@@ -125,6 +125,26 @@ class PluginVolumesTest {
     }
 
     @Test
+    void aPluginsVolumeMayHaveANameThatALocalOneCannot() throws IOException {
+        startPlugin("disks", "VolumeDriver");
+        var name = "gv/app,size=1+%41";
+        use(daemon(PATIENCE), "a", name, "disks");
+
+        var restarted = daemon(PATIENCE);
+        assertThat(restarted.list()).map(Volume::name).containsExactly(name);
+        assertThat(restarted.inspect("gv")).isEmpty();
+        restarted.release("a", false);
+        assertThat(calls).containsExactly("Mount a", "Unmount a");
+        restarted.remove(name, false);
+        assertThat(restarted.list()).isEmpty();
+
+        assertThatThrownBy(() -> use(restarted, "a", name, "local")).hasMessageContaining("invalid characters");
+        for (var invalid : List.of("/gv", "..", "gv/../app", "g v", "g" + "/".repeat(85))) {
+            assertThatThrownBy(() -> use(restarted, "a", invalid, "disks")).hasMessageContaining("invalid volume name");
+        }
+    }
+
+    @Test
     void eachMountIsUnmountedOnceAcrossRestarts() throws IOException {
         startPlugin("disks", "VolumeDriver");
         var first = daemon(PATIENCE);

@@ -68,9 +68,9 @@ public record DockerVolumes(
                         changing("CreateVolume").objectIn(Rule.Place.BODY, "Name"),
                         this::create)
                 .add("POST", "/volumes/prune", changing("PruneVolume"), this::prune)
-                .get("/volumes/{id}", Rule.view(ObjectType.VOLUME), this::inspect)
+                .get("/volumes/{id...}", Rule.view(ObjectType.VOLUME), this::inspect)
                 .add("PUT", "/volumes/{id}", ClusterVolumeCalls.update().rule(), this::update)
-                .add("DELETE", "/volumes/{id}", changing("RemoveVolume"), this::remove);
+                .add("DELETE", "/volumes/{id...}", changing("RemoveVolume"), this::remove);
     }
 
     private JsonNode list(DockerRequest request) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -62,6 +63,14 @@ class DockerVolumesTest {
     private String list(String filters) throws IOException {
         var answer = api.ask("GET", "/volumes?filters=" + URLEncoder.encode(filters, StandardCharsets.UTF_8));
         return answer.status() + " " + answer.body().replaceAll("\"(?!Name\")[A-Za-z]+\":(\"[^\"]*\"|\\{[^}]*}),?", "");
+    }
+
+    @Test
+    void aNameMayHaveSlashesAsThoseOfPluginsDo() throws IOException {
+        for (var path : List.of("/volumes/gv/app", "/volumes/gv%2Fapp")) {
+            assertThat(api.ask("GET", path).body()).contains("get gv/app: no such volume");
+            assertThat(api.ask("DELETE", path).body()).contains("get gv/app: no such volume");
+        }
     }
 
     @Test

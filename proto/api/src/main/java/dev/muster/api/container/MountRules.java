@@ -5,6 +5,9 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +24,11 @@ public final class MountRules {
             Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
 
     private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
+
+    /** A plugin's names can be paths or lists of options, such as VOLUME/DIRECTORY. */
+    private static final Pattern PLUGIN_VOLUME = Pattern.compile("(?!.*/[.][.](/|$))\\p{Alnum}\\p{Graph}*");
+
+    private static final int MAX_FILE_NAME = 255;
     private static final Set<String> VOLUME_OPTIONS = Set.of("type", "o", "device", "size");
 
     private static final Pattern VOLUME_SIZE = Pattern.compile("(?i)(\\d{1,15}(?:[.]\\d+)?) ?([kmgt]?)i?b?");
@@ -55,6 +63,15 @@ public final class MountRules {
 
     /** Checks the name and the driver options of a named volume. */
     public static Optional<String> problemOfVolume(String name, String driver, Map<String, String> driverOptions) {
+        if (!isLocal(driver)) {
+            return PLUGIN_VOLUME.matcher(name).matches()
+                            && directoryOfVolume(name).length() <= MAX_FILE_NAME
+                    ? Optional.empty()
+                    : Optional.of(
+                            "create " + name + ": invalid volume name: begin with a letter or a digit, use at most "
+                                    + MAX_FILE_NAME
+                                    + " ASCII characters (punctuation counts three times), and neither spaces nor \"..\" between slashes");
+        }
         if (name.length() == 1) {
             return Optional.of("create " + name
                     + ": volume name is too short, names should be at least two alphanumeric" + " characters");
@@ -64,9 +81,6 @@ public final class MountRules {
                     "create " + name + ": \"" + name + "\" includes invalid characters for a local volume name, only"
                             + " \"[a-zA-Z0-9][a-zA-Z0-9_.-]\" are allowed. If you intended to"
                             + " pass a host directory, use absolute path");
-        }
-        if (!isLocal(driver)) {
-            return Optional.empty();
         }
         for (var option : new TreeSet<>(driverOptions.keySet())) {
             if (!VOLUME_OPTIONS.contains(option)) {
@@ -91,6 +105,18 @@ public final class MountRules {
             }
         }
         return Optional.empty();
+    }
+
+    /** The name of a volume's directory on a node. That of a local volume is its own. */
+    public static String directoryOfVolume(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8);
+    }
+
+    /** The reverse of {@link #directoryOfVolume}. */
+    public static String volumeOfDirectory(String directory) {
+        return directory.matches("([^%+]|%\\p{XDigit}{2})*+")
+                ? URLDecoder.decode(directory, StandardCharsets.UTF_8)
+                : directory;
     }
 
     /** Whether the name is that of the built-in driver. */
