@@ -6,7 +6,6 @@ import dev.muster.api.Reason;
 import dev.muster.api.Task;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
-import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
@@ -131,8 +130,6 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
                 false,
                 "other data in volume " + name + " on 1 node",
                 "other data in volume " + name + " on %d nodes",
-                (_, _) -> own
-                        + "add a node without that volume, where it starts empty; if replicas may share their data, add the volume label "
-                        + VolumeLabels.MAY_START_EMPTY.key() + "=true");
+                (_, _) -> own + "add a node without that volume, where it starts empty");
     }
 }

@@ -21,6 +21,7 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.RecordedHome;
+import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -317,6 +318,7 @@ final class VolumeHomes {
                         ? "; to move the data too: muster volume move " + here.getFirst()
                         : "")
                 + HomeVolumes.startEmptyAdvice(state, here)
+                        .filter(_ -> !ReplicaIdentity.has(group.revision().getTask()))
                         .map(advice -> "; " + advice)
                         .orElse("");
         return Explained.of(Code.VOLUME_ELSEWHERE, here, text);

@@ -323,7 +323,11 @@ class VolumeScenarioTest {
 
         cluster.availability("node3", Availability.AVAILABILITY_DRAIN);
         cluster.run(LONG);
-        assertThat(reasons()).singleElement().asString().contains("volume db-1 is on node3");
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("volume db-1 is on node3")
+                .doesNotContain(REMEDY);
         cluster.availability("node3", Availability.AVAILABILITY_ACTIVE);
         cluster.update("db", spec -> Specs.image(spec, "db:2"));
         cluster.run(LONG);

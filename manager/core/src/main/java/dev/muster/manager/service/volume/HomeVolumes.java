@@ -26,13 +26,17 @@ public final class HomeVolumes {
 
     private HomeVolumes() {}
 
-    /** How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy. */
+    /**
+     * How a service starts without these volumes. Nobody wants that for data that is worth a backup or a standby copy,
+     * or for a numbered replica: a member of a quorum that returns empty has forgotten what it acknowledged.
+     */
     public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
         for (var name : volumes) {
-            var policy = state.volumes()
-                    .getOrDefault(name, Volume.getDefaultInstance())
-                    .getPolicy();
-            if (policy.hasStandby() || !policy.getSchedule().isEmpty()) {
+            var volume = state.volumes().getOrDefault(name, Volume.getDefaultInstance());
+            var policy = volume.getPolicy();
+            if (policy.hasStandby()
+                    || !policy.getSchedule().isEmpty()
+                    || VolumeOwner.of(volume).anyMatch(VolumeOwner::isNumbered)) {
                 return Optional.empty();
             }
         }
