@@ -1,7 +1,9 @@
 package dev.muster.manager.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Dependency;
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
@@ -13,6 +15,7 @@ import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateConfig.FailureAction;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
@@ -118,6 +121,49 @@ class KeptUnhealthyScenarioTest {
                 .isPresent();
         assertThat(web.images()).containsExactly("v1", "v1", "v1");
         assertThat(health().reason()).contains("its health check fails: no quorum");
+    }
+
+    @Test
+    void anOldTaskThatCrashesBesideAnUnhealthyNewOneIsRestarted() {
+        create(UpdateConfig.newBuilder().setOrder(UpdateConfig.Order.START_FIRST));
+        updateThatNeverGetsHealthy();
+
+        cluster.crash(web.running().getFirst());
+        cluster.run(Web.LONG);
+
+        assertThat(web.images()).containsExactly("v1", "v1", "v1");
+    }
+
+    @Test
+    void anOptionalDependencyThatIsUnhealthyIsNotWaitedFor() {
+        create(UpdateConfig.newBuilder());
+        cluster.tasks("web").forEach(task -> report(task, true));
+        var onWeb = Dependency.newBuilder().setService("web").setCondition(Dependency.Condition.HEALTHY);
+
+        cluster.create(Specs.replicated("needs", 1).addDependencies(onWeb));
+        cluster.create(Specs.replicated("wants", 1).addDependencies(onWeb.setUnlessFailed(true)));
+        cluster.run(Web.LONG);
+
+        assertThat(cluster.tasks("needs")).noneMatch(TaskStates::runs);
+        assertThat(cluster.tasks("wants")).anyMatch(TaskStates::runs);
+    }
+
+    @Test
+    void theLabelIsRefusedWhileANodeThatWouldIgnoreItHasATask() {
+        cluster.nodes(1);
+        cluster.create(Specs.replicated("web", 1));
+        cluster.run(Web.LONG);
+        cluster.node(
+                "node1",
+                node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.V0_2_0)));
+        var service = cluster.service("web");
+        var request = UpdateServiceRequest.newBuilder()
+                .setId(service.getId())
+                .setVersion(service.getMeta().getVersion())
+                .setSpec(Specs.labelled(service.getSpec().toBuilder(), "muster.unhealthy", "keep"));
+
+        assertThatThrownBy(() -> cluster.control().services().update(request.build()))
+                .hasMessageContaining("needs a newer Muster on node node1");
     }
 
     @ParameterizedTest

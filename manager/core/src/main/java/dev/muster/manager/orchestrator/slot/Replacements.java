@@ -95,6 +95,7 @@ public final class Replacements {
                 .filter(other -> other.getRevision() != task.getRevision() && keepsRevision(service, task))
                 .filter(other -> SlotTasks.isPlaceless(other)
                         || TaskStates.ended(other)
+                        || TaskStates.unhealthy(other)
                         || other.getRestarts().getTotal() > 0)
                 .toList();
     }

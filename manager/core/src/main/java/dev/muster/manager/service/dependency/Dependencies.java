@@ -238,7 +238,7 @@ public final class Dependencies {
                 || tasks(state, service)
                         .filter(task -> !Dirtiness.dirty(state, service, task))
                         .anyMatch(task -> TaskStates.active(task)
-                                ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
+                                ? task.getRestarts().getTotal() > 0 || TaskStates.unhealthy(task) || hasNoPlace(task)
                                 : TaskStates.failed(task));
     }
 

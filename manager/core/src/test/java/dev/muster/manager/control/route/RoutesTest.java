@@ -49,6 +49,17 @@ class RoutesTest {
     }
 
     @Test
+    void anUnhealthyTaskIsNotReady() {
+        routes.put("web", "a.example,tls=off");
+        runTask(1, Listening.LISTENING_OPEN, "");
+        var task = cluster.state().task("t1").orElseThrow().toBuilder();
+        task.getStatusBuilder().setUnhealthy(true);
+        cluster.change(changes -> changes.update(task.build()));
+
+        expect(false, "no ready task: all are unhealthy");
+    }
+
+    @Test
     void aRouteWorksWhenATaskListensAndEveryProxyRuns() {
         routes.put("web", "a.example,tls=off");
         expect(false, "no ready task");

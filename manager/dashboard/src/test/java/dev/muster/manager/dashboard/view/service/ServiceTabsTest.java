@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
 import dev.muster.manager.dashboard.view.task.TaskRow;
+import dev.muster.manager.dashboard.view.task.TaskView;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
@@ -160,6 +161,26 @@ class ServiceTabsTest {
         assertThat(ExitTexts.how(cluster.state(), canary.build()))
                 .isEqualTo("its health check fails: curl: (22) error 500");
         assertThat(revisions().getLast().result().detail()).isEqualTo("An automatic rollback returned to it.");
+    }
+
+    @Test
+    void anUnhealthyTaskThatIsKeptIsNotShownAsRunning() {
+        create(Specs.labelled(Specs.replicated("web", 1), "muster.unhealthy", "keep"));
+        var next = cluster.tasks("web").getFirst().toBuilder();
+        Explained.of(Code.UNHEALTHY, "no quorum", "unhealthy: no quorum")
+                .into(next.getStatusBuilder())
+                .setUnhealthy(true);
+        cluster.replace(next.build());
+        var task = cluster.tasks("web").getFirst();
+
+        assertThat(TaskRow.of(model(), cluster.service("web"), task, List.of(task))
+                        .state()
+                        .word())
+                .isEqualTo("unhealthy: health check failed");
+        assertThat(TaskView.of(model(), task, _ -> Map.of()).summary().sentence())
+                .endsWith("gets no new connections.");
+        assertThat(ServiceHead.of(model(), cluster.service("web")).health().reason())
+                .contains("its health check fails: no quorum");
     }
 
     @Test
