@@ -19,6 +19,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.Fences;
@@ -70,7 +71,7 @@ public final class OperationStep {
                                 || operation.getTo().equals(operation.getFrom())));
     }
 
-    /** Takes the next step. The operation does not begin while it has to wait for the {@code awaited} one. */
+    /** Takes the next step. The operation does not begin or go on while it has to wait for the {@code awaited} one. */
     public void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
         var obstacle = obstacles.failure();
@@ -80,7 +81,7 @@ public final class OperationStep {
         } else if (!report.getError().isEmpty()) {
             fail(Explained.of(Code.WORK_FAILED, Works.reporter(operation), report.getError()));
         } else if (operation.hasReport()) {
-            workDone(report);
+            awaited.ifPresentOrElse(other -> await(Operations.title(state, other)), () -> workDone(report));
         } else if (obstacle.isPresent()) {
             fail(obstacle.get());
         } else if (operation.getType() == StorageOperation.Type.RETIRE) {
@@ -189,6 +190,9 @@ public final class OperationStep {
             fail(Explained.of(Code.NODES_UNSUITABLE, obstacle.get()));
             return;
         }
+        if (operation.getType() == StorageOperation.Type.MOVE && !claimStop()) {
+            return;
+        }
         if (operation.getType() == StorageOperation.Type.PROMOTE) {
             // A copy that was under way may have been completed since the request.
             for (var volume : next.getVolumesBuilderList()) {
@@ -214,6 +218,29 @@ public final class OperationStep {
             }
         }
         step(ordered(next, true), Step.STOPPING);
+    }
+
+    /** Whether the limit on planned stops lets a move stop its tasks now. Otherwise it waits, with its copy done. */
+    private boolean claimStop() {
+        var disruptions = new Disruptions(state, changes.at());
+        var users = VolumeGroup.users(state, StorageOperations.names(operation), operation.getFrom());
+        var wait = disruptions.obstacle(users);
+        if (wait.isPresent()) {
+            await("replica " + wait.get().awaited());
+            return false;
+        }
+        var required = disruptions.stop(users);
+        required.forEach(changes::require);
+        if (!required.isEmpty()) {
+            // Written as they are, so that a stop which relies on them and is decided at the same time fails.
+            users.forEach(changes::update);
+        }
+        return true;
+    }
+
+    /** Whether it is a move that waits for another replica of its service. That may take days. */
+    public static boolean isHeldBack(StorageOperation operation) {
+        return operation.hasReport() && !operation.getWaitsFor().isEmpty();
     }
 
     /** When an operation in {@code STOPPING} no longer waits for a failing node. */

@@ -18,8 +18,11 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.RollbackObstacle;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.disruption.Disruptions;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -59,6 +62,7 @@ final class UpdateRun {
     private final boolean rollback;
     private final UpdateSettings settings;
     private final SlotChanges changes;
+    private final Disruptions disruptions;
     private Decision decision = Decision.NOTHING;
 
     UpdateRun(ClusterState state, Service service, Instant now, RandomGenerator random) {
@@ -68,6 +72,7 @@ final class UpdateRun {
         this.rollback = service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
         this.settings = UpdateSettings.of(service, rollback);
         this.changes = new SlotChanges(state, service, settings.startsFirst(), now, random);
+        this.disruptions = new Disruptions(state, now);
     }
 
     Decision advance() {
@@ -213,8 +218,25 @@ final class UpdateRun {
     private List<SlotTasks> open(StartedSlots started, List<SlotTasks> dirty) {
         return dirty.stream()
                 .filter(slot -> !started.has(slot, now))
-                .sorted(Comparator.comparing(slot -> slot.furthest().isPresent()))
+                .sorted(Comparator.comparing((SlotTasks slot) -> slot.furthest().isPresent())
+                        .thenComparing(slot -> !isDown(slot)))
                 .toList();
+    }
+
+    private boolean isDown(SlotTasks slot) {
+        return !disruptions.isServed(slot.tasks());
+    }
+
+    /**
+     * Whether the slots that are down are begun beyond the parallelism, because the update may be their repair. Members may
+     * become healthy only together, but one that fails later keeps the version that is known to work.
+     */
+    private boolean repairs(StartedSlots started, List<SlotTasks> dirty) {
+        return (started.bySlot().isEmpty() && Members.areIn(service))
+                || dirty.stream()
+                        .flatMap(slot -> slot.living().stream())
+                        .anyMatch(task -> StopFirst.waits(task)
+                                && disruptions.holding(task).isPresent());
     }
 
     /** Whether nothing runs in the slot, and nothing is about to run again. */
@@ -233,7 +255,10 @@ final class UpdateRun {
         var open = waits ? left.stream().filter(UpdateRun::isIdle).toList() : left;
         long busy = started.busy(now);
         int begun = 0;
-        while (begun < open.size() && begun < MAX_BEGUN && settings.hasRoom(busy)) {
+        boolean repairs = !open.isEmpty() && isDown(open.getFirst()) && repairs(started, dirty);
+        while (begun < open.size()
+                && begun < MAX_BEGUN
+                && (settings.hasRoom(busy) || (repairs && isDown(open.get(begun))))) {
             changes.begin(open.get(begun), service.getUpdateProgress().getRun());
             begun++;
             busy++;

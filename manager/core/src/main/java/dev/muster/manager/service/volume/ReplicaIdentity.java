@@ -1,5 +1,6 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.Mount;
 import dev.muster.api.TaskSpec;
 import java.util.regex.Pattern;
 
@@ -16,14 +17,22 @@ public final class ReplicaIdentity {
      */
     public static boolean has(TaskSpec task) {
         var container = task.getContainer();
-        for (var mount : container.getMountsList()) {
-            var options = mount.getVolume().getDriver().getOptionsMap().values();
-            if (namesSlot(mount.getSource()) || options.stream().anyMatch(ReplicaIdentity::namesSlot)) {
-                return true;
-            }
-        }
-        return namesSlot(container.getHostname())
+        return container.getMountsList().stream().anyMatch(ReplicaIdentity::namesSlot)
+                || namesSlot(container.getHostname())
                 || container.getEnvList().stream().anyMatch(ReplicaIdentity::namesSlot);
+    }
+
+    /** Whether each replica also has its own data: in a mount that is named after the slot, or in a local volume. */
+    public static boolean hasOwnData(TaskSpec task) {
+        var mounts = task.getContainer().getMountsList();
+        return mounts.stream().anyMatch(ReplicaIdentity::namesSlot)
+                || (mounts.stream().anyMatch(HomeVolumes::staysWhereItIs) && has(task));
+    }
+
+    private static boolean namesSlot(Mount mount) {
+        return namesSlot(mount.getSource())
+                || mount.getVolume().getDriver().getOptionsMap().values().stream()
+                        .anyMatch(ReplicaIdentity::namesSlot);
     }
 
     /** Reads the actions, since an expansion for some slots would miss a condition on another. */

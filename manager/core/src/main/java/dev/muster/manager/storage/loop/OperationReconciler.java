@@ -7,6 +7,7 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -75,6 +76,9 @@ final class OperationReconciler implements ControlLoop {
             if (operation.getStep() == StorageOperation.Step.STOPPING && deadline.isAfter(now)) {
                 decision = decision.orWakeAt(deadline);
             }
+            if (operation.hasReport()) {
+                decision = decision.orWakeAt(now.plus(Disruptions.RECHECK));
+            }
             if (operation.getStep() == StorageOperation.Step.STARTING) {
                 var review = now.plus(STARTING_REVIEW);
                 decision = decision.orWakeAt(review)
@@ -87,13 +91,24 @@ final class OperationReconciler implements ControlLoop {
     /** The operation for which a waiting one has to wait. */
     private static Optional<StorageOperation> awaited(List<StorageOperation> active, int index) {
         var operation = active.get(index);
+        if (OperationStep.isHeldBack(operation)) {
+            return active.stream()
+                    .filter(other -> isBackup(other) && waitsFor(operation, other))
+                    .findFirst();
+        }
         return IntStream.range(0, operation.getStep() == StorageOperation.Step.WAITING ? active.size() : 0)
                 .filter(other -> other < index
                         || active.get(other).getStep() != StorageOperation.Step.WAITING
                         || active.get(other).getType() == StorageOperation.Type.RETIRE)
                 .mapToObj(active::get)
                 .filter(other -> other.getStep() != StorageOperation.Step.STARTING && waitsFor(operation, other))
+                // Backups must not wait for as long as a member is down.
+                .filter(other -> !(isBackup(operation) && OperationStep.isHeldBack(other)))
                 .findFirst();
+    }
+
+    private static boolean isBackup(StorageOperation operation) {
+        return operation.getType() == StorageOperation.Type.BACKUP;
     }
 
     private static boolean waitsFor(StorageOperation one, StorageOperation other) {
