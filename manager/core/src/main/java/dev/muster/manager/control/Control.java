@@ -155,7 +155,7 @@ public record Control(
                 new Nodes(transactions, clock),
                 new Services(transactions, pins.through(recent, false), clock, random),
                 new Services(transactions, pins.through(recent, true), clock, random),
-                new Tasks(transactions),
+                new Tasks(transactions, clock),
                 new Secrets(transactions, clock, random),
                 new Configs(transactions, clock, random),
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),

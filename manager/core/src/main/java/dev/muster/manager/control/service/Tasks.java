@@ -13,17 +13,20 @@ import dev.muster.api.ReplaceTaskResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.service.placement.ReplaceRule;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Optional;
 
@@ -34,8 +37,10 @@ public final class Tasks {
     private static final Duration NEW_TASK_WAIT = Duration.ofSeconds(2);
 
     private final Transactions transactions;
+    private final InstantSource clock;
 
-    public Tasks(Transactions transactions) {
+    public Tasks(Transactions transactions, InstantSource clock) {
+        this.clock = clock;
         this.transactions = transactions;
     }
 
@@ -43,7 +48,7 @@ public final class Tasks {
         var state = transactions.read();
         var task = Lookup.task(state, request.getId());
         return GetTaskResponse.newBuilder()
-                .setTask(shown(state, task))
+                .setTask(shown(state, new Disruptions(state, clock.instant()), task))
                 .setRevision(Redaction.shown(state.revision(task)))
                 .build();
     }
@@ -52,8 +57,9 @@ public final class Tasks {
         var state = transactions.read();
         var response = ListTasksResponse.newBuilder();
         var revisions = new HashMap<String, ServiceRevision>();
+        var disruptions = new Disruptions(state, clock.instant());
         new TaskFilter(request.getFiltersList(), state).tasks().forEach(task -> {
-            response.addTasks(shown(state, task));
+            response.addTasks(shown(state, disruptions, task));
             revisions.computeIfAbsent(Ids.revision(task), _ -> Redaction.shown(state.revision(task)));
         });
         return response.putAllRevisions(revisions).build();
@@ -89,8 +95,18 @@ public final class Tasks {
                 .findFirst();
     }
 
-    /** The task with the problems of its node in its error, where all clients show them. */
-    private static Task shown(ClusterState state, Task task) {
+    /** The task with what is not stored with it in its error, where all clients show that. */
+    private static Task shown(ClusterState state, Disruptions disruptions, Task task) {
+        var wait = task.getStatus().getState() == TaskState.TASK_READY
+                ? state.task(task.getReplaces())
+                        .filter(_ -> TaskStates.active(task))
+                        .flatMap(disruptions::holding)
+                : disruptions.holding(task);
+        if (wait.isPresent()) {
+            return task.toBuilder()
+                    .setStatus(wait.get().reason().into(task.getStatus().toBuilder()))
+                    .build();
+        }
         var own = task.getStatus().getErr();
         var problems =
                 state

@@ -176,7 +176,8 @@ public record ServiceHealth(
                 status.equals(FAILED) ? Mark.BAD : mark,
                 trouble.map(ServiceTrouble::since)
                         .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
-                trouble.map(one -> Words.sentence(one.reason())).orElse(""),
+                trouble.map(one -> Words.sentence(one.reason()) + ServiceTrouble.ofMembers(state, service, slots, now))
+                        .orElse(""),
                 trouble.map(ServiceTrouble::cause).orElse(Cause.NONE),
                 isUpdating(service),
                 status,

@@ -17,9 +17,12 @@ import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.disruption.Disruptions;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.SlotNames;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;
@@ -226,6 +229,23 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         Timestamps.instant(service.getMeta().getUpdatedAt()),
                         "cannot follow its tag",
                         "it cannot follow its tag: " + error));
+    }
+
+    /** Further sentences about members: one that fails may only lack the others, and one that runs may be kept for them. */
+    static String ofMembers(ClusterState state, Service service, List<SlotHealth> slots, Instant now) {
+        if (!Members.areIn(service)) {
+            return "";
+        }
+        var absent = waiting(SlotHealth.of(slots, Kind.WAITING).toList())
+                .filter(_ -> SlotHealth.failing(slots).isPresent())
+                .map(one -> " " + Words.sentence(one.reason()));
+        var disruptions = new Disruptions(state, now);
+        var held = slots.stream()
+                .flatMap(slot -> disruptions.holding(slot.task()).filter(Disruptions.Wait::unlimited).stream()
+                        .map(wait -> " The stop of " + SlotNames.of(state, slot.task()) + " "
+                                + wait.reason().text()))
+                .findFirst();
+        return absent.orElse("") + held.orElse("");
     }
 
     /** No task runs, and the one that is on its way takes too long. */

@@ -6,6 +6,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateMessages;
@@ -73,8 +74,18 @@ public final class Disruptions {
 
     /** Why the task still runs although it has to leave. Empty if it does not have to, or nothing holds it back. */
     public Optional<Wait> holding(Task task) {
-        boolean leaves = task.hasStopsFirstSince() || NodeEligibility.evicts(state.node(task.getNodeId()));
+        boolean leaves = TaskStates.runs(task)
+                && (task.hasStopsFirstSince()
+                        || (NodeEligibility.evicts(state.node(task.getNodeId())) && !startsFirst(task)));
         return leaves ? obstacle(List.of(task)) : Optional.empty();
+    }
+
+    /** Whether the task waits for a successor that can run beside it. */
+    private boolean startsFirst(Task task) {
+        return state.service(task.getServiceId())
+                .filter(service -> service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST
+                        && !Members.areIn(service))
+                .isPresent();
     }
 
     /** Why these tasks cannot be stopped together now. */
