@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.api.Availability;
 import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
@@ -299,6 +300,7 @@ final class SampleCluster {
                 .forEach(call -> daemon.on(call, begun));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.newBuilder().setAvailability(Availability.AVAILABILITY_DRAIN).build());
         daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
         daemon.on(
                 StorageCalls.listStorage(),

@@ -62,6 +62,10 @@ public final class ControlCalls {
         return call("GetNode", VIEWER, NODE, GetNodeRequest.parser(), GetNodeResponse.parser());
     }
 
+    public static Call<GetNodeProgressRequest, GetNodeProgressResponse> getNodeProgress() {
+        return call("GetNodeProgress", VIEWER, NODE, GetNodeProgressRequest.parser(), GetNodeProgressResponse.parser());
+    }
+
     public static Call<ListNodesRequest, ListNodesResponse> listNodes() {
         return call("ListNodes", VIEWER, NODE, ListNodesRequest.parser(), ListNodesResponse.parser());
     }

@@ -108,8 +108,7 @@ public final class NodeCommands {
                         "Give this node a new address: IP or interface",
                         SetAddress::flags,
                         SetAddress::run),
-                Command.of(
-                        "update", "[OPTIONS] NODE", "Change a node", NodeCommands::updateFlags, NodeCommands::update));
+                NodeUpdate.command());
     }
 
     private static void approve(Invocation invocation) {
@@ -253,64 +252,6 @@ public final class NodeCommands {
                     .build();
             invocation.call(ControlCalls.removeNode(), request);
         });
-    }
-
-    private static Flags updateFlags() {
-        return new Flags()
-                .text("availability", "active, pause or drain")
-                .list("label-add", "Add or update labels: KEY=VALUE")
-                .list("label-rm", "Remove labels")
-                .bool("move-volumes", "Before a drain, move the volumes of its services to other nodes")
-                .text("role", "worker or manager");
-    }
-
-    private static void update(Invocation invocation) {
-        String name = invocation.first();
-        boolean drains = invocation
-                .arguments()
-                .find("availability")
-                .map(NodeCommands::availability)
-                .equals(Optional.of(Availability.AVAILABILITY_DRAIN));
-        if (invocation.is("move-volumes")) {
-            if (!drains) {
-                throw new CommandFailure("--move-volumes needs --availability drain");
-            }
-            // Wrong flags are refused before anything moves.
-            DrainedVolumes.move(
-                    invocation,
-                    changed(invocation, NodeNames.get(invocation, name)).getId());
-        }
-        List<String> startingEmpty = drains ? DrainedVolumes.startingEmpty(invocation, name) : List.of();
-        var node = ReadModifyWrite.make(() -> invocation.call(
-                        ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
-                .getNode();
-        invocation.print(name);
-        LabelPlace.NODE
-                .warnings(
-                        "node " + name, Pairs.map(invocation.list("label-add")).keySet())
-                .forEach(invocation::warn);
-        if (drains) {
-            startingEmpty.forEach(text -> invocation.warn(ShownText.line(text)));
-            DrainedVolumes.warn(invocation, node, name);
-        }
-    }
-
-    private static UpdateNodeRequest changed(Invocation invocation, Node node) {
-        NodeSpec.Builder spec = node.getSpec().toBuilder();
-        invocation.arguments().find("availability").ifPresent(word -> spec.setAvailability(availability(word)));
-        invocation.arguments().find("role").ifPresent(word -> spec.setRole(RoleCommands.role(word)));
-        spec.getAnnotationsBuilder().putAllLabels(Pairs.map(invocation.list("label-add")));
-        for (String key : invocation.list("label-rm")) {
-            if (!spec.getAnnotations().containsLabels(key)) {
-                throw new CommandFailure("key " + key + " doesn't exist in node's labels");
-            }
-            spec.getAnnotationsBuilder().removeLabels(key);
-        }
-        return UpdateNodeRequest.newBuilder()
-                .setId(node.getId())
-                .setVersion(node.getMeta().getVersion())
-                .setSpec(spec)
-                .build();
     }
 
     public static Availability availability(String word) {

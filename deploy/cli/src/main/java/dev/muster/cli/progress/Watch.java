@@ -41,15 +41,20 @@ public final class Watch {
      * @param command the command that shows further progress after Ctrl-C
      */
     public static void until(Invocation invocation, String command, BooleanSupplier ended) {
-        var watch = new Watch(invocation, true);
-        watch.seen = true;
-        watch.timeout = LONG_TIMEOUT;
+        var watch = new Watch(invocation, true).begun();
         Optional<View.End> done = Optional.of(new View.End.Done(""));
         try (var _ = new InterruptMessage(invocation, false, command, INTERRUPTED)) {
             watch.until(() -> new View(List.of(), false, done.filter(_ -> ended.getAsBoolean())));
         } catch (DaemonFailure | UnreachableFailure failure) {
             throw new CommandFailure(lostContact(failure, command));
         }
+    }
+
+    /** For an operation that is known to have begun, and during which a manager's host may restart. */
+    Watch begun() {
+        seen = true;
+        timeout = LONG_TIMEOUT;
+        return this;
     }
 
     static String lostContact(RuntimeException failure, String command) {

@@ -71,6 +71,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.getNode(), (control, q) -> control.nodes().get(q));
         on(ControlCalls.listNodes(), (control, q) -> control.nodes().list(q));
         on(ControlCalls.updateNode(), (control, q) -> control.nodes().update(q));
+        on(ControlCalls.getNodeProgress(), (control, q) -> control.nodes().progress(q));
         on(ControlCalls.approveNode(), (control, q) -> control.nodes().approve(q));
         on(ControlCalls.removeNode(), (control, q) -> control.nodes().remove(q));
         on(ControlCalls.nodeContents(), (control, q) -> control.disks().contents(q));

@@ -70,6 +70,11 @@ public final class Nodes {
         this.clock = clock;
     }
 
+    public GetNodeProgressResponse progress(GetNodeProgressRequest request) {
+        var state = transactions.read();
+        return new NodeProgress(state, Lookup.node(state, request.getId()), Timestamps.instant(request.getSince()), clock.instant()).response();
+    }
+
     public GetNodeResponse get(GetNodeRequest request) {
         return GetNodeResponse.newBuilder()
                 .setNode(Lookup.node(transactions.read(), request.getId()))
