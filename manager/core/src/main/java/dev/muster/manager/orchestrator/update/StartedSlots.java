@@ -224,7 +224,8 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
             // Stopped or moved by something else, which is no failure of the new version. Its replacement is waited for
             // instead.
             return slot.upToDate(state, service)
-                    .map(next -> progress(slot, next, mark))
+                    // It may have its own mark and yet seem older, if the clock has stood still or was set back.
+                    .map(next -> progress(slot, next, next.getUpdate().getRun() == run ? next.getUpdate() : mark))
                     .orElseGet(() -> SlotProgress.over(task, mark, Stage.LEFT, RestartRule.ended(task)));
         }
 
