@@ -243,6 +243,11 @@ public final class OperationStep {
         return operation.hasReport() && !operation.getWaitsFor().isEmpty();
     }
 
+    /** Whether its volumes cannot be backed up now. Backups must not wait for as long as a member is down. */
+    public static boolean excludesBackups(StorageOperation operation) {
+        return StorageOperations.switches(operation) && !isHeldBack(operation);
+    }
+
     /** When an operation in {@code STOPPING} no longer waits for a failing node. */
     public static Instant stopDeadline(StorageOperation operation) {
         return Timestamps.instant(operation.getStepAt()).plus(STOP_TIMEOUT);

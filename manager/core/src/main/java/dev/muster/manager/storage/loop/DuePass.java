@@ -23,6 +23,7 @@ import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Destinations;
+import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.Retention;
 import dev.muster.manager.storage.VolumeGroup;
@@ -102,7 +103,7 @@ final class DuePass {
     private Stream<Volume> idle(StorageOperation.Type type) {
         var busy = active.stream()
                 .filter(one -> one.getType() == type
-                        || (type == StorageOperation.Type.BACKUP && StorageOperations.switches(one)))
+                        || (type == StorageOperation.Type.BACKUP && OperationStep.excludesBackups(one)))
                 .flatMap(Operations::volumeIds)
                 .collect(Collectors.toSet());
         return state.volumeIndex().explicit().values().stream()

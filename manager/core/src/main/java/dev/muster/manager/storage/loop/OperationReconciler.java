@@ -102,7 +102,6 @@ final class OperationReconciler implements ControlLoop {
                         || active.get(other).getType() == StorageOperation.Type.RETIRE)
                 .mapToObj(active::get)
                 .filter(other -> other.getStep() != StorageOperation.Step.STARTING && waitsFor(operation, other))
-                // Backups must not wait for as long as a member is down.
                 .filter(other -> !(isBackup(operation) && OperationStep.isHeldBack(other)))
                 .findFirst();
     }
