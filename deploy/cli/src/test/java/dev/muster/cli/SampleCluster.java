@@ -1,11 +1,11 @@
 package dev.muster.cli;
 
-import dev.muster.api.Availability;
 import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.AddressCalls;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.Availability;
 import dev.muster.api.ClusterVolumeCalls;
 import dev.muster.api.ClusterVolumeResponse;
 import dev.muster.api.ControlCalls;
@@ -26,6 +26,7 @@ import dev.muster.api.GetConfigResponse;
 import dev.muster.api.GetHealthResponse;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
+import dev.muster.api.GetNodeProgressResponse;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.GetSecretResponse;
 import dev.muster.api.GetServiceResponse;
@@ -294,13 +295,18 @@ final class SampleCluster {
                         StorageCalls.backupVolume(),
                         StorageCalls.moveVolume(),
                         StorageCalls.moveNodeVolumes(),
+                        StorageCalls.spreadVolumes(),
                         StorageCalls.promoteVolume(),
                         StorageCalls.adoptVolume(),
                         StorageCalls.restoreVolume())
                 .forEach(call -> daemon.on(call, begun));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
-        daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.newBuilder().setAvailability(Availability.AVAILABILITY_DRAIN).build());
+        daemon.on(
+                ControlCalls.getNodeProgress(),
+                GetNodeProgressResponse.newBuilder()
+                        .setAvailability(Availability.AVAILABILITY_DRAIN)
+                        .build());
         daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
         daemon.on(
                 StorageCalls.listStorage(),

@@ -55,6 +55,10 @@ public final class StorageCalls {
     }
 
     /** Moves away the volumes of the services on a node. */
+    public static Call<SpreadVolumesRequest, StorageResponse> spreadVolumes() {
+        return call("SpreadVolumes", OPERATOR, OBJECT, SpreadVolumesRequest.parser(), StorageResponse.parser());
+    }
+
     public static Call<MoveNodeVolumesRequest, StorageResponse> moveNodeVolumes() {
         return call("MoveNodeVolumes", OPERATOR, NODE, MoveNodeVolumesRequest.parser(), StorageResponse.parser());
     }

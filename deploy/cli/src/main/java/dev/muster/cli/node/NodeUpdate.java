@@ -1,35 +1,44 @@
 package dev.muster.cli.node;
 
-import dev.muster.stack.grammar.GoDuration;
-import dev.muster.cli.value.Pairs;
-import dev.muster.api.ControlCalls;
-import dev.muster.api.UpdateNodeRequest;
-import java.util.List;
-import dev.muster.cli.command.Invocation;
-import java.util.Optional;
-import dev.muster.cli.command.ReadModifyWrite;
-import dev.muster.api.NodeSpec;
-import dev.muster.cli.progress.NodeWait;
-import dev.muster.api.label.LabelPlace;
-import dev.muster.api.ShownText;
 import dev.muster.api.Availability;
-import dev.muster.cli.command.CommandFailure;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.Node;
-import dev.muster.cli.flag.Flags;
+import dev.muster.api.NodeSpec;
+import dev.muster.api.ShownText;
+import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ExitCodes;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.progress.NodeWait;
+import dev.muster.cli.progress.StackProgress;
+import dev.muster.cli.value.Pairs;
+import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /** {@code node update}. */
 final class NodeUpdate {
     private NodeUpdate() {}
 
     static Command command() {
-        return Command.of("update", "[OPTIONS] NODE", "Change a node", NodeUpdate::flags, NodeUpdate::run);
+        return Command.of("update", "[OPTIONS] NODE", "Change a node", NodeUpdate::flags, NodeUpdate::run)
+                .exits(ExitCodes.of(1)
+                        .with(StackProgress.TIMEOUT, "the --timeout has expired; the node keeps its new availability")
+                        .with(StackProgress.INTERRUPTED, "Ctrl-C ended the wait; the node keeps its new availability"));
     }
 
     private static Flags flags() {
         return new Flags()
                 .text("availability", "active, pause or drain")
-                .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until a drained host can be switched off, or the tasks of an active one run")
+                .boolTrue(
+                        "detach",
+                        'd',
+                        "Return immediately (default); --detach=false waits until a drained host can be switched off, or the tasks of an active one run")
                 .list("label-add", "Add or update labels: KEY=VALUE")
                 .list("label-rm", "Remove labels")
                 .bool("move-volumes", "Before a drain, move the volumes of its services to other nodes")
@@ -50,7 +59,9 @@ final class NodeUpdate {
         }
         if (invocation.is("move-volumes")) {
             // Wrong flags are refused before anything moves.
-            DrainedVolumes.move(invocation, changed(invocation, NodeNames.get(invocation, name)).getId());
+            DrainedVolumes.move(
+                    invocation,
+                    changed(invocation, NodeNames.get(invocation, name)).getId());
         }
         List<String> startingEmpty = drains ? DrainedVolumes.startingEmpty(invocation, name) : List.of();
         var node = ReadModifyWrite.make(() -> invocation.call(
@@ -58,7 +69,8 @@ final class NodeUpdate {
                 .getNode();
         invocation.print(name);
         LabelPlace.NODE
-                .warnings("node " + name, Pairs.map(invocation.list("label-add")).keySet())
+                .warnings(
+                        "node " + name, Pairs.map(invocation.list("label-add")).keySet())
                 .forEach(invocation::warn);
         startingEmpty.forEach(text -> invocation.warn(ShownText.line(text)));
         var wait = new NodeWait(invocation, node, name);
@@ -90,7 +102,10 @@ final class NodeUpdate {
 
     private static UpdateNodeRequest changed(Invocation invocation, Node node) {
         NodeSpec.Builder spec = node.getSpec().toBuilder();
-        invocation.arguments().find("availability").ifPresent(word -> spec.setAvailability(NodeCommands.availability(word)));
+        invocation
+                .arguments()
+                .find("availability")
+                .ifPresent(word -> spec.setAvailability(NodeCommands.availability(word)));
         invocation.arguments().find("role").ifPresent(word -> spec.setRole(RoleCommands.role(word)));
         spec.getAnnotationsBuilder().putAllLabels(Pairs.map(invocation.list("label-add")));
         for (String key : invocation.list("label-rm")) {

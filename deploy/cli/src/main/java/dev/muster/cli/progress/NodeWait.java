@@ -1,27 +1,30 @@
 package dev.muster.cli.progress;
 
-import java.util.stream.Collectors;
+import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
-import java.util.List;
-import dev.muster.cli.transport.DaemonFailure;
-import java.util.ArrayList;
-import dev.muster.cli.output.Words;
+import dev.muster.api.GetNodeProgressRequest;
+import dev.muster.api.GetNodeProgressResponse;
+import dev.muster.api.Node;
+import dev.muster.api.ShownText;
+import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import java.util.Optional;
+import dev.muster.cli.output.Words;
+import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import dev.muster.host.DurationText;
-import dev.muster.api.ShownText;
-import dev.muster.api.Availability;
-import dev.muster.cli.command.CommandFailure;
-import dev.muster.api.Node;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 /** Waits until a drained host can be switched off, or an active one works again. Runs on the calling thread. */
 public final class NodeWait {
     private final Invocation invocation;
     private final Node node;
     private final String name;
 
-    /** @param node as the managers have stored it with its new availability */
+    /** The node is as the managers have stored it with its new availability. */
     public NodeWait(Invocation invocation, Node node, String name) {
         this.invocation = invocation;
         this.node = node;
@@ -33,7 +36,8 @@ public final class NodeWait {
         try {
             progress();
         } catch (DaemonFailure failure) {
-            throw new CommandFailure("cannot wait for node " + name + ": " + failure.getMessage() + "\n--detach=false needs a manager of version 0.3 or later. The node was not changed.");
+            throw new CommandFailure("cannot wait for node " + name + ": " + failure.getMessage()
+                    + "\n--detach=false needs a manager of version 0.3 or later. The node was not changed.");
         }
     }
 
@@ -42,13 +46,14 @@ public final class NodeWait {
         try {
             progress().getWaitsList().stream()
                     .filter(GetNodeProgressResponse.Wait::getUnlimited)
-                    .forEach(wait -> invocation.warn(ShownText.line(wait.getName() + " keeps running on " + name + ", and " + wait.getText())));
+                    .forEach(wait -> invocation.warn(
+                            ShownText.line(wait.getName() + " keeps running on " + name + ", and " + wait.getText())));
         } catch (DaemonFailure _) {
             // A manager of an earlier version holds no task back.
         }
     }
 
-    /** @param timeout zero for no limit */
+    /** A timeout of zero means no limit. */
     public void await(Duration timeout) {
         var command = "muster node ps " + name;
         var nanos = invocation.console().nanos();
@@ -57,12 +62,17 @@ public final class NodeWait {
             new Watch(invocation, false).begun().until(() -> {
                 var progress = progress();
                 if (progress.getAvailability() != node.getSpec().getAvailability()) {
-                    throw new CommandFailure("the availability of " + name + " was changed to " + Words.availability(progress.getAvailability()) + " meanwhile");
+                    throw new CommandFailure("the availability of " + name + " was changed to "
+                            + Words.availability(progress.getAvailability()) + " meanwhile");
                 }
                 var lines = lines(progress);
                 if (lines.isEmpty()) {
                     progress.getWarningsList().forEach(text -> invocation.warn(ShownText.line(text)));
-                    return new View(lines, true, Optional.of(new View.End.Done(name + (drains() ? " can be switched off" : " is ready, and its tasks run"))));
+                    return new View(
+                            lines,
+                            true,
+                            Optional.of(new View.End.Done(
+                                    name + (drains() ? " can be switched off" : " is ready, and its tasks run"))));
                 }
                 if (timeout.isPositive() && nanos.getAsLong() - began >= timeout.toNanos()) {
                     throw new CommandFailure(late(timeout, lines), StackProgress.TIMEOUT);
@@ -79,7 +89,9 @@ public final class NodeWait {
     }
 
     private GetNodeProgressResponse progress() {
-        var request = GetNodeProgressRequest.newBuilder().setId(node.getId()).setSince(node.getMeta().getUpdatedAt());
+        var request = GetNodeProgressRequest.newBuilder()
+                .setId(node.getId())
+                .setSince(node.getMeta().getUpdatedAt());
         return invocation.call(ControlCalls.getNodeProgress(), request.build());
     }
 
@@ -99,7 +111,8 @@ public final class NodeWait {
                 .collect(Collectors.joining(
                         "",
                         drains()
-                                ? name + " cannot be switched off safely" + after + " The drain continues in the cluster."
+                                ? name + " cannot be switched off safely" + after
+                                        + " The drain continues in the cluster."
                                 : name + " is active, but does not work fully" + after,
                         ""));
     }

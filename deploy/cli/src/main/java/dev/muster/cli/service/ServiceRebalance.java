@@ -2,10 +2,13 @@ package dev.muster.cli.service;
 
 import dev.muster.api.RebalanceServiceRequest;
 import dev.muster.api.ReleaseCalls;
+import dev.muster.api.SpreadVolumesRequest;
+import dev.muster.api.StorageCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
+import dev.muster.cli.progress.StorageProgress;
 
 /** {@code service rebalance}. */
 final class ServiceRebalance {
@@ -16,13 +19,25 @@ final class ServiceRebalance {
                 "rebalance",
                 "[OPTIONS] SERVICE",
                 "Move running tasks until they are spread evenly over the nodes",
-                () -> new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks have moved"),
+                () -> new Flags()
+                        .bool("detach", 'd', "Return immediately: do not wait until the tasks have moved")
+                        .bool("move-volumes", "Move replicas that have their own local volumes, with their data"),
                 ServiceRebalance::run);
     }
 
     private static void run(Invocation invocation) {
         String name = invocation.first();
         String id = ServiceCommands.named(invocation, name).getId();
+        if (invocation.is("move-volumes")) {
+            var begun = invocation.call(
+                    StorageCalls.spreadVolumes(),
+                    SpreadVolumesRequest.newBuilder().setId(id).build());
+            StorageProgress.await(invocation, begun, invocation.is("detach"));
+            if (!invocation.is("detach")) {
+                invocation.print("the tasks are spread evenly over the nodes that can take them");
+            }
+            return;
+        }
         invocation.call(
                 ReleaseCalls.rebalanceService(),
                 RebalanceServiceRequest.newBuilder().setId(id).build());

@@ -5,6 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
@@ -54,7 +55,7 @@ public final class Destinations {
     }
 
     /**
-     * The node with the fewest tasks that can take the volumes.
+     * The node that can take the volumes, with the fewest other members of their services, and then with the fewest tasks.
      *
      * @param arriving the volumes of the group that are to be put there
      */
@@ -63,18 +64,31 @@ public final class Destinations {
         if (best.isPresent()) {
             return best;
         }
-        int fewest = Integer.MAX_VALUE;
-        for (var node : state.nodes().values()) {
-            int tasks = state.load(node.getId()).activeTasks()
-                    + planned.getOrDefault(node.getId(), List.of()).size();
-            if (tasks < fewest
-                    && !node.getId().equals(except)
-                    && obstacle(group, arriving, node).isEmpty()) {
-                best = Optional.of(node.getId());
-                fewest = tasks;
-            }
+        var members = members(group);
+        return state.nodes().values().stream()
+                .filter(node -> !node.getId().equals(except))
+                .sorted(Comparator.comparingInt((Node node) -> members.getOrDefault(node.getId(), 0))
+                        .thenComparingInt(node -> state.load(node.getId()).activeTasks()
+                                + planned.getOrDefault(node.getId(), List.of()).size()))
+                .filter(node -> obstacle(group, arriving, node).isEmpty())
+                .map(Node::getId)
+                .findFirst();
+    }
+
+    /** How many members of the group's services each node has, or is about to get. */
+    private Map<String, Integer> members(VolumeGroup group) {
+        var counts = new HashMap<String, Integer>();
+        for (var service : group.uses().stream()
+                .map(VolumeGroup.Use::service)
+                .filter(Members::areIn)
+                .distinct()
+                .toList()) {
+            Members.byNode(state, service).forEach((node, tasks) -> counts.merge(node, tasks.size(), Integer::sum));
+            planned.forEach((node, uses) -> uses.stream()
+                    .filter(use -> use.service().equals(service))
+                    .forEach(_ -> counts.merge(node, 1, Integer::sum)));
         }
-        return best;
+        return counts;
     }
 
     /** Why {@link #choose} finds no node. Nodes that are down or unavailable come first, as the likely cause. */

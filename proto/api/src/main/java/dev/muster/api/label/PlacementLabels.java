@@ -50,6 +50,7 @@ public final class PlacementLabels {
                         mount.getVolume().getDriver().getName(),
                         mount.getVolume().getDriver().getOptionsMap()))
                 .findFirst()
-                .map(mount -> "the tasks stay with their local volume " + ShownText.line(mount.getSource()));
+                .map(mount -> "the tasks stay with their local volume"
+                        + (mount.getSource().contains("{{") ? "s" : " " + ShownText.line(mount.getSource())));
     }
 }

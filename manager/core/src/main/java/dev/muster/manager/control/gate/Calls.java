@@ -134,6 +134,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(StorageCalls.getBackupStatus(), (control, q) -> control.storage().status(q));
         on(StorageCalls.backupVolume(), (control, q) -> control.storage().backup(q));
         on(StorageCalls.moveVolume(), (control, q) -> control.storage().move(q));
+        on(StorageCalls.spreadVolumes(), (control, q) -> control.storage().spread(q));
         on(StorageCalls.moveNodeVolumes(), (control, q) -> control.storage().moveAll(q));
         on(StorageCalls.restoreVolume(), (control, q) -> control.storage().restore(q));
         on(StorageCalls.promoteVolume(), (control, q) -> control.storage().promote(q));

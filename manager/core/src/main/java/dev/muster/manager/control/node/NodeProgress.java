@@ -1,45 +1,46 @@
 package dev.muster.manager.control.node;
 
-import java.time.Instant;
-import dev.muster.manager.service.disruption.Disruptions;
-import dev.muster.manager.address.AddressCandidates;
-import dev.muster.api.Replicas;
-import java.util.Set;
-import dev.muster.manager.address.AddressStatuses;
-import java.util.TreeMap;
-import dev.muster.manager.service.disruption.Members;
-import dev.muster.manager.state.Slot;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
-import dev.muster.api.StorageOperations;
-import dev.muster.api.NodeState;
-import dev.muster.manager.state.ClusterState;
-import dev.muster.api.Timestamps;
-import dev.muster.manager.state.NodeName;
-import java.util.List;
+import dev.muster.api.Availability;
 import dev.muster.api.Explained;
+import dev.muster.api.GetNodeProgressResponse;
+import dev.muster.api.GetNodeProgressResponse.Wait;
 import dev.muster.api.Names;
-import dev.muster.manager.text.Words;
-import dev.muster.manager.storage.Operations;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Replicas;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTimes;
+import dev.muster.api.Timestamps;
+import dev.muster.api.label.CsiLabel;
+import dev.muster.manager.address.AddressCandidates;
+import dev.muster.manager.address.AddressStatuses;
+import dev.muster.manager.monitoring.health.Cause;
+import dev.muster.manager.orchestrator.slot.GlobalNodes;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.service.disruption.Disruptions;
+import dev.muster.manager.service.disruption.Members;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.text.Words;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import dev.muster.api.Task;
-import java.util.Collection;
-import dev.muster.manager.monitoring.health.Cause;
-import dev.muster.api.Availability;
-import dev.muster.api.TaskTimes;
-import dev.muster.api.Node;
-import dev.muster.api.label.CsiLabel;
-import java.util.EnumSet;
-import dev.muster.manager.service.placement.NodeEligibility;
-import dev.muster.manager.state.SlotNames;
-import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.orchestrator.slot.GlobalNodes;
-import dev.muster.api.TaskStates;
-import dev.muster.api.GetNodeProgressResponse.Wait;
-import dev.muster.api.Reason.Code;
 
 /** What has to happen before a drained host can be switched off, or before an active one works again. One thread, used once. */
 final class NodeProgress {
@@ -47,7 +48,13 @@ final class NodeProgress {
 
     /** The reasons of tasks that are meant to have no other place. A lack of resources is not one. */
     private static final Set<Code> BOUND = EnumSet.of(
-            Code.VOLUME_ELSEWHERE, Code.CONSTRAINTS, Code.MAX_REPLICAS, Code.PORT_IN_USE, Code.WRONG_PLATFORM, Code.NODES_UNSUITABLE, Code.NO_NODE_AVAILABLE);
+            Code.VOLUME_ELSEWHERE,
+            Code.CONSTRAINTS,
+            Code.MAX_REPLICAS,
+            Code.PORT_IN_USE,
+            Code.WRONG_PLATFORM,
+            Code.NODES_UNSUITABLE,
+            Code.NO_NODE_AVAILABLE);
 
     private final ClusterState state;
     private final Node node;
@@ -79,7 +86,10 @@ final class NodeProgress {
         }
         return GetNodeProgressResponse.newBuilder()
                 .setAvailability(availability)
-                .addAllWaits(waits.values().stream().sorted(Comparator.comparing(wait -> !wait.getUnlimited())).limit(MAX_LINES).toList())
+                .addAllWaits(waits.values().stream()
+                        .sorted(Comparator.comparing(wait -> !wait.getUnlimited()))
+                        .limit(MAX_LINES)
+                        .toList())
                 .setMoreWaits(Math.max(0, waits.size() - MAX_LINES))
                 .addAllWarnings(warnings.stream().limit(MAX_LINES).toList())
                 .build();
@@ -99,7 +109,9 @@ final class NodeProgress {
                 .map(other -> NodeName.of(state, other.getId()))
                 .toList();
         if (all < 3) {
-            warnings.add("While " + name + " is off, the managers have no majority. Tasks keep running, but nothing can be changed or replaced.");
+            warnings.add(
+                    "While " + name
+                            + " is off, the managers have no majority. Tasks keep running, but nothing can be changed or replaced.");
         } else if (all - 1 - silent.size() <= all / 2) {
             await(name, "is needed for the majority of the managers, without " + Words.few(silent));
         }
@@ -112,11 +124,13 @@ final class NodeProgress {
     private void addresses() {
         for (var address : AddressCandidates.addresses(state)) {
             var status = AddressStatuses.of(state, address);
-            if (status.getHoldersList().stream().noneMatch(holder -> holder.getId().equals(node.getId()))) {
+            if (status.getHoldersList().stream()
+                    .noneMatch(holder -> holder.getId().equals(node.getId()))) {
                 continue;
             }
             var title = "floating address " + address.getSpec().getName();
-            if (status.getStandbysList().stream().anyMatch(standby -> standby.getNote().isEmpty())) {
+            if (status.getStandbysList().stream()
+                    .anyMatch(standby -> standby.getNote().isEmpty())) {
                 await(title, "is moving to another node");
             } else {
                 warnings.add("No other node is ready to take the " + title + ".");
@@ -127,8 +141,10 @@ final class NodeProgress {
     private void operations() {
         Operations.active(state).stream()
                 .filter(StorageOperations::switches)
-                .filter(operation -> List.of(operation.getFrom(), operation.getTo()).contains(node.getId()))
-                .forEach(operation -> await(Operations.title(state, operation), "is " + StorageOperations.status(operation)));
+                .filter(operation ->
+                        List.of(operation.getFrom(), operation.getTo()).contains(node.getId()))
+                .forEach(operation ->
+                        await(Operations.title(state, operation), "is " + StorageOperations.status(operation)));
     }
 
     private void leaving(Task task) {
@@ -145,7 +161,13 @@ final class NodeProgress {
             var text = held.map(wait -> wait.reason().text())
                     .orElse(TaskStates.stopRequested(task) ? "is stopping" : "waits for its replacement");
             boolean unlimited = held.filter(Disruptions.Wait::unlimited).isPresent();
-            waits.put(slot, Wait.newBuilder().setName(slot).setText(text).setUnlimited(unlimited).build());
+            waits.put(
+                    slot,
+                    Wait.newBuilder()
+                            .setName(slot)
+                            .setText(text)
+                            .setUnlimited(unlimited)
+                            .build());
             return;
         }
         if (service.filter(one -> Replicas.isReplicated(one.getSpec())).isPresent() && !TaskStates.extra(task)) {
@@ -153,7 +175,9 @@ final class NodeProgress {
                 var why = Explained.of(next);
                 if (SlotTasks.isPlaceless(next) && BOUND.contains(why.code())) {
                     warnings.add(slot + " does not run until " + name + " is active again"
-                            + (why.is(Code.VOLUME_ELSEWHERE) ? ", because its volume " + why.subject() + " is there." : ": " + Cause.of(why).brief() + "."));
+                            + (why.is(Code.VOLUME_ELSEWHERE)
+                                    ? ", because its volume " + why.subject() + " is there."
+                                    : ": " + Cause.of(why).brief() + "."));
                 } else {
                     awaitTask(next);
                 }
@@ -189,7 +213,9 @@ final class NodeProgress {
                         .isPresent());
         Stream.concat(tasks().stream(), waiting)
                 .filter(task -> SlotTasks.alive(task) && !TaskStates.extra(task))
-                .filter(task -> state.service(task.getServiceId()).filter(one -> !Replicas.isJob(one.getSpec())).isPresent())
+                .filter(task -> state.service(task.getServiceId())
+                        .filter(one -> !Replicas.isJob(one.getSpec()))
+                        .isPresent())
                 .filter(task -> !disruptions.isServed(SlotNames.tasksAround(state, task)))
                 .forEach(this::awaitTask);
         for (var service : state.selections().globalServices().values()) {
@@ -213,10 +239,14 @@ final class NodeProgress {
                 !cause.is(Code.NONE)
                         ? "does not serve: " + cause.text()
                         : failure.map(last -> "is starting again, after a failure: " + last.text())
-                                .orElse(task.getNodeId().isEmpty() ? "waits for a node" : "is starting on " + NodeName.of(state, task.getNodeId())));
+                                .orElse(
+                                        task.getNodeId().isEmpty()
+                                                ? "waits for a node"
+                                                : "is starting on " + NodeName.of(state, task.getNodeId())));
     }
 
     private void await(String subject, String text) {
-        waits.putIfAbsent(subject, Wait.newBuilder().setName(subject).setText(text).build());
+        waits.putIfAbsent(
+                subject, Wait.newBuilder().setName(subject).setText(text).build());
     }
 }

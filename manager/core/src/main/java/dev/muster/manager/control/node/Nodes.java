@@ -3,6 +3,8 @@ package dev.muster.manager.control.node;
 import dev.muster.api.ApproveNodeRequest;
 import dev.muster.api.ApproveNodeResponse;
 import dev.muster.api.Cluster;
+import dev.muster.api.GetNodeProgressRequest;
+import dev.muster.api.GetNodeProgressResponse;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.LetterCase;
@@ -72,7 +74,12 @@ public final class Nodes {
 
     public GetNodeProgressResponse progress(GetNodeProgressRequest request) {
         var state = transactions.read();
-        return new NodeProgress(state, Lookup.node(state, request.getId()), Timestamps.instant(request.getSince()), clock.instant()).response();
+        return new NodeProgress(
+                        state,
+                        Lookup.node(state, request.getId()),
+                        Timestamps.instant(request.getSince()),
+                        clock.instant())
+                .response();
     }
 
     public GetNodeResponse get(GetNodeRequest request) {

@@ -21,8 +21,10 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.service.disruption.Disruptions;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.service.placement.ReplaceRule;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.time.Duration;
@@ -131,7 +133,13 @@ public final class Tasks {
             var service = Lookup.service(state, request.getId());
             boolean open = RebalanceRule.isOpen(service);
             RebalanceRule.refusal(state, service).filter(_ -> !open).ifPresent(reason -> {
-                throw ControlFailure.precondition("service " + Names.of(service) + " cannot be rebalanced: " + reason);
+                boolean movable = Members.areIn(service)
+                        && HomeVolumes.hasLocal(service.getSpec().getTask());
+                throw ControlFailure.precondition("service " + Names.of(service) + " cannot be rebalanced: " + reason
+                        + (movable
+                                ? ". To move them with their data: muster service rebalance --move-volumes "
+                                        + Names.of(service)
+                                : ""));
             });
             var status = open ? service.getRebalance().toBuilder() : RebalanceRule.begin(changes.at());
             var next =

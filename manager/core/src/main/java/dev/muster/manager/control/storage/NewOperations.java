@@ -21,6 +21,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Destinations;
+import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
@@ -38,7 +39,7 @@ final class NewOperations {
     final RandomGenerator random;
     final VolumeFinder finder;
     final StorageResponse.Builder response = StorageResponse.newBuilder();
-    private final Destinations destinations;
+    final Destinations destinations;
 
     NewOperations(ClusterState state, ChangeSetBuilder changes, RandomGenerator random) {
         this.state = state;
@@ -155,7 +156,10 @@ final class NewOperations {
                     throw refusal(volumes.getFirst(), "cannot be placed there: " + obstacle);
                 });
         for (var other : Operations.active(state)) {
-            if (StorageOperations.switches(other) || (other.getRequested() && other.getType() == operation.getType())) {
+            boolean excludes = operation.getType() == StorageOperation.Type.BACKUP
+                    ? OperationStep.excludesBackups(other)
+                    : StorageOperations.switches(other);
+            if (excludes || (other.getRequested() && other.getType() == operation.getType())) {
                 volumes.forEach(volume -> requireUntouched(volume, other));
             }
         }

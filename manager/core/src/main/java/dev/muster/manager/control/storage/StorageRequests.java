@@ -6,11 +6,15 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.Names;
+import dev.muster.api.SpreadVolumesRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.service.disruption.Members;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -18,6 +22,11 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The requests about volumes whose data is at hand: to back them up and move them, and to cancel an operation. One thread. */
@@ -50,6 +59,50 @@ record StorageRequests(NewOperations begun) {
     void moveAll(MoveNodeVolumesRequest request) {
         var nodeId = Lookup.node(begun.state, request.getNode()).getId();
         begun.each(begun.finder.boundTo(nodeId), volume -> move(volume, "", false));
+    }
+
+    /** Members leave the fullest nodes, each for a node with at least two fewer. They stop as the limit on planned stops allows. */
+    void spread(SpreadVolumesRequest request) {
+        var service = Lookup.service(begun.state, request.getId());
+        var refusal = "service " + Names.of(service) + " cannot be rebalanced: ";
+        if (!Members.areIn(service) || !HomeVolumes.hasLocal(service.getSpec().getTask())) {
+            throw ControlFailure.precondition(refusal
+                    + "--move-volumes needs several replicas, each with a local volume that is named after its slot");
+        }
+        var members = Members.byNode(begun.state, service);
+        var counts = new HashMap<String, Integer>();
+        members.forEach((node, tasks) -> counts.put(node, tasks.size()));
+        var left = new ArrayList<>(
+                members.values().stream().flatMap(List::stream).toList().reversed());
+        var obstacle = "";
+        while (!left.isEmpty()) {
+            var task = Collections.max(left, Comparator.comparingInt(one -> counts.getOrDefault(one.getNodeId(), 0)));
+            left.remove(task);
+            int here = counts.getOrDefault(task.getNodeId(), 0);
+            var volume = HomeVolumes.exclusive(service.getSpec(), begun.state.revision(task), task.getSlot()).stream()
+                    .flatMap(name -> begun.finder.on(name, task.getNodeId()).stream())
+                    .findFirst()
+                    .orElse(null);
+            if (here < 2 || volume == null) {
+                continue;
+            }
+            var group = begun.finder.group(volume);
+            var to = begun.destinations
+                    .choose(group, group.names(), task.getNodeId())
+                    .filter(node -> counts.getOrDefault(node, 0) + 2 <= here);
+            if (to.isPresent()) {
+                move(volume, to.get(), false);
+                counts.merge(task.getNodeId(), -1, Integer::sum);
+                counts.merge(to.get(), 1, Integer::sum);
+            } else {
+                obstacle = begun.destinations.explain(group, group.names(), task.getNodeId());
+            }
+        }
+        if (begun.response.getOperationsCount() == 0
+                && !Members.crowded(begun.state, service).isEmpty()) {
+            throw ControlFailure.precondition(
+                    refusal + (obstacle.isEmpty() ? "its members have no data that can move" : obstacle));
+        }
     }
 
     private void move(Volume volume, String nodeId, boolean force) {

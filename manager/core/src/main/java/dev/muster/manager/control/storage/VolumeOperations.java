@@ -14,6 +14,7 @@ import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.PreviewStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.SpreadVolumesRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
@@ -164,6 +165,10 @@ public final class VolumeOperations {
         return request.getDryRun()
                 ? decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "MoveNodeVolumes"), move)
                 : commit("MoveNodeVolumes", move);
+    }
+
+    public StorageResponse spread(SpreadVolumesRequest request) {
+        return commit("SpreadVolumes", begun -> new StorageRequests(begun).spread(request));
     }
 
     public StorageResponse restore(RestoreVolumeRequest request) {

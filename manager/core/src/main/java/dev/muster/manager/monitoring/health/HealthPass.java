@@ -64,6 +64,9 @@ final class HealthPass {
         nodes.forEach(id -> put(Topic.CLONE, id, state.node(id).flatMap(node -> NodeHealth.cloned(state, node))));
         var changed = changedServices(nodes);
         changed.forEach(this::service);
+        if (review || !problems.subMap(Topic.SPREAD + "/", Topic.SPREAD + "0").isEmpty()) {
+            replace(SpreadHealth.all(state), Topic.SPREAD);
+        }
         stacks();
         Stream.of(usage, before.findings().usage())
                 .flatMap(one -> one.traffic().entrySet().stream())

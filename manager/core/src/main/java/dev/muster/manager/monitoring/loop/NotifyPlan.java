@@ -124,7 +124,7 @@ final class NotifyPlan {
 
     private static Duration delay(ClusterState state, HealthProblem problem) {
         return switch (problem.getTopic()) {
-            case NODE, FIREWALL, NETWORK, SERVICE, SHARED_IMAGE, MANAGERS ->
+            case NODE, FIREWALL, NETWORK, SERVICE, SPREAD, SHARED_IMAGE, MANAGERS ->
                 Problems.isFailing(problem) ? FAILING_DELAY : WARNING_DELAY;
             // A node that comes back needs some rounds of pings to find itself fit.
             case ADDRESS -> Problems.isFailing(problem) ? SHORT_DELAY : WARNING_DELAY;
@@ -152,7 +152,7 @@ final class NotifyPlan {
         return switch (problem.getTopic()) {
                     case SUBNET -> "Network ";
                     case NODE, DISK, CLONE, FIREWALL, PROGRAM, LIMITS -> "Node ";
-                    case SERVICE, UPDATE -> "Service ";
+                    case SERVICE, SPREAD, UPDATE -> "Service ";
 
                     case ROUTE -> "Route ";
                     case DEPLOY, STACK -> "Stack ";

@@ -51,6 +51,7 @@ record Fixes(PageModel model, HealthProblem problem) {
             case MANAGERS -> List.of(managers());
             case NETWORK -> List.of(Fix.link("See the nodes", "/nodes"));
             case SERVICE -> service(model.state().service(id).orElseThrow());
+            case SPREAD -> List.of(Fix.link("See the service", Problem.link(problem)));
             case ADDRESS -> List.of(Fix.link("See the address", Problem.link(problem)));
             case ROUTE -> route();
             case DEPLOY -> deploy(id);

@@ -148,7 +148,7 @@ public record Problem(
         return switch (problem.getTopic()) {
             case SUBNET -> "/networks";
             case NODE, DISK, CLONE, CLOCK, FIREWALL, PROGRAM, LIMITS -> "/nodes/" + problem.getId();
-            case SERVICE, UPDATE -> "/services/" + problem.getName();
+            case SERVICE, SPREAD, UPDATE -> "/services/" + problem.getName();
             case ADDRESS -> "/routes#addresses";
             case NETWORK -> "/nodes";
             case ROUTE -> "/routes?q=" + problem.getId();

@@ -1,0 +1,48 @@
+package dev.muster.manager.monitoring.health;
+
+import dev.muster.api.HealthProblem;
+import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Names;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskTimes;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.service.disruption.Members;
+import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Services that would lose most of their members with one host. Pure. */
+final class SpreadHealth {
+    private SpreadHealth() {}
+
+    static List<HealthProblem> all(ClusterState state) {
+        return state.services().values().stream()
+                .flatMap(service -> Optional.of(Members.crowded(state, service))
+                        .filter(tasks -> !tasks.isEmpty())
+                        .map(tasks -> problem(state, service, tasks))
+                        .stream())
+                .toList();
+    }
+
+    private static HealthProblem problem(ClusterState state, Service service, List<Task> tasks) {
+        var name = Names.of(service);
+        var host = NodeName.of(state, tasks.getFirst().getNodeId());
+        var since = tasks.stream()
+                .map(TaskTimes::created)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        var text = "has " + tasks.size() + " of its " + Replicas.of(service.getSpec()) + " members on " + host;
+        return Problems.of(Topic.SPREAD, service.getId(), Mark.WARN, Timestamps.of(since), name, text)
+                .setWhy("If that host fails or is drained, the others are no majority.")
+                .setFix(
+                        HomeVolumes.hasLocal(service.getSpec().getTask())
+                                ? "Spread them: muster service rebalance --move-volumes " + name
+                                : "If their data is on shared storage, spread them: muster service rebalance " + name)
+                .build();
+    }
+}
