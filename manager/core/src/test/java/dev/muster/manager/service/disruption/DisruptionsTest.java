@@ -1,0 +1,294 @@
+package dev.muster.manager.service.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.GetHealthRequest;
+import dev.muster.api.HealthProblem;
+import dev.muster.api.MoveNodeVolumesRequest;
+import dev.muster.api.NodeState;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.SpreadVolumesRequest;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.storage.StorageCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DisruptionsTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration MINUTES = Duration.ofMinutes(2);
+    private static final String OVERRIDE = ". To go on anyway: muster service update -d --update-parallelism 0 db";
+
+    private final Simulation cluster = new Simulation(3);
+    private final Quorum quorum = new Quorum(cluster);
+    private final StorageCluster storage = quorum.storage();
+
+    private void deployOnOneNode(ServiceSpec.Builder spec) {
+        List.of("node2", "node3").forEach(quorum::drain);
+        storage.deploy(spec);
+        List.of("node2", "node3").forEach(quorum::activate);
+        cluster.run(MINUTES);
+    }
+
+    private List<String> images(String service) {
+        return quorum.serving(service).stream()
+                .map(task ->
+                        cluster.state().revision(task).getTask().getContainer().getImage())
+                .toList();
+    }
+
+    private void override() {
+        cluster.update("db", spec -> spec.setUpdate(spec.getUpdate().toBuilder().setParallelism(0)));
+    }
+
+    @Test
+    void aDrainStopsOneReplicaAfterTheOtherWithTheDelayBetween() {
+        deployOnOneNode(Quorum.web("web", 3));
+        cluster.trace().restart(cluster.now());
+
+        quorum.drain("node1");
+        cluster.run(MINUTES);
+
+        assertThat(cluster.trace()
+                        .text()
+                        .lines()
+                        .filter(line -> line.matches(".*(to be shutdown|is running)"))
+                        .map(line -> line.strip().replaceAll("web\\.\\d", "")))
+                .containsExactly(
+                        "0 s  a to be shutdown",
+                        "2 s  b is running",
+                        "12 s  a to be shutdown",
+                        "14 s  b is running",
+                        "24 s  a to be shutdown",
+                        "26 s  b is running");
+    }
+
+    @Test
+    void aDrainThatTakesLongerThanAnyDeadlineKeepsTheLimit() {
+        deployOnOneNode(Quorum.web("web", 8).setUpdate(Specs.update(2, Duration.ofMinutes(5))));
+        quorum.keep("web", 6);
+
+        quorum.drain("node1");
+        cluster.run(Duration.ofMinutes(14));
+        assertThat(quorum.serving("web"))
+                .filteredOn(task -> task.getNodeId().equals("node1"))
+                .hasSize(2);
+        cluster.run(MINUTES);
+
+        assertThat(quorum.serving("web"))
+                .hasSize(8)
+                .noneMatch(task -> task.getNodeId().equals("node1"));
+    }
+
+    @Test
+    void aChangedLabelStopsOneReplicaAfterTheOther() {
+        deployOnOneNode(Specs.constrained(Quorum.web("web", 3), "node.labels.old != yes"));
+        quorum.keep("web", 2);
+
+        cluster.node("node1", node -> {
+            node.getSpecBuilder().getAnnotationsBuilder().putLabels("old", "yes");
+            return node;
+        });
+        cluster.run(MINUTES);
+
+        assertThat(quorum.serving("web"))
+                .hasSize(3)
+                .noneMatch(task -> task.getNodeId().equals("node1"));
+    }
+
+    @Test
+    void aNodeBecomesEmptyAlthoughTheReplacementsOfAnOrdinaryServiceNeverRun() {
+        deployOnOneNode(Quorum.web("web", 2));
+        cluster.agents().image("v1", new ToyAgents.Behaviour.Hangs());
+
+        quorum.drain("node1");
+        cluster.run(Duration.ofMinutes(9));
+        assertThat(quorum.serving("web")).hasSize(1);
+        cluster.run(Duration.ofMinutes(3));
+
+        assertThat(quorum.serving("web")).isEmpty();
+    }
+
+    @Test
+    void threeDrainsStopOneMemberAndTheOthersSayWhyTheyWait() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        var first = quorum.node("db", 1);
+        quorum.drain(first);
+        cluster.settle();
+
+        cluster.state().nodes().keySet().forEach(quorum::drain);
+        cluster.run(HOUR);
+
+        var text = "waits for db.1 to be healthy (" + first + " is drained)" + OVERRIDE;
+        assertThat(quorum.waits()).containsExactly(text);
+        assertThat(ServiceHealth.of(cluster.state(), cluster.service("db"), cluster.now())
+                        .reason())
+                .endsWith(" The stop of db.2 " + text);
+
+        quorum.activate(first);
+        cluster.run(MINUTES);
+        assertThat(quorum.slots("db")).hasSize(2).contains(1L);
+    }
+
+    @Test
+    void anUpdateWaitsForAMemberWhoseNodeIsDown() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        var lost = quorum.node("db", 3);
+        cluster.nodeState(lost, NodeState.NODE_DOWN);
+
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.run(HOUR);
+        assertThat(images("db")).containsExactly("v1", "v1");
+
+        cluster.nodeState(lost, NodeState.NODE_READY);
+        cluster.run(MINUTES);
+        assertThat(images("db")).containsExactly("v2", "v2", "v2");
+        assertThat(quorum.waits()).isEmpty();
+    }
+
+    @Test
+    void parallelismZeroEndsTheWait() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.drain(quorum.node("db", 3));
+        cluster.run(MINUTES);
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.run(HOUR);
+        assertThat(quorum.waits())
+                .singleElement()
+                .asString()
+                .startsWith("waits for db.3 ")
+                .endsWith(OVERRIDE);
+
+        override();
+        cluster.run(MINUTES);
+
+        assertThat(images("db")).containsExactly("v2", "v2");
+    }
+
+    @Test
+    void aRepairReachesAllBrokenMembersAtOnce() {
+        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        storage.deploy(Quorum.members("db", 3));
+        cluster.run(MINUTES);
+        // As with a health check that needs a quorum.
+        cluster.agents()
+                .starting(task -> cluster.tasks("db").stream()
+                                .filter(other -> other.getRevision() == 2)
+                                .count()
+                        >= 2);
+
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.run(MINUTES);
+
+        assertThat(images("db")).containsExactly("v2", "v2", "v2");
+    }
+
+    @Test
+    void aMemberThatBreaksWhileAnotherIsPreparedIsUpdatedFirst() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        cluster.agents().stuck(task -> task.getRevision() == 2);
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.settle();
+        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        cluster.crash(quorum.serving("db").getLast());
+        cluster.settle();
+
+        cluster.agents().stuck(_ -> false);
+        cluster.run(MINUTES);
+
+        assertThat(images("db")).containsExactly("v2", "v2", "v2");
+    }
+
+    @Test
+    void aSingleReplicaNeverWaits() {
+        storage.deploy(Quorum.members("db", 1));
+
+        quorum.drain(quorum.node("db", 1));
+        cluster.settle();
+
+        assertThat(quorum.serving("db")).isEmpty();
+    }
+
+    @Test
+    void movesOfTwoMembersTakeTurns() {
+        deployOnOneNode(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+
+        storage.calls.moveAll(
+                MoveNodeVolumesRequest.newBuilder().setNode("node1").build());
+        IntStream.range(0, 6).forEach(_ -> storage.succeed());
+
+        assertThat(quorum.serving("db")).map(Task::getNodeId).hasSize(3).containsOnly("node2", "node3");
+    }
+
+    @Test
+    void aMoveThatWaitsSaysWhyAndLetsBackupsPass() {
+        cluster.put(Specs.node("node4").build());
+        storage.deploy(Quorum.members("db", 3));
+        var drained = quorum.node("db", 1);
+        quorum.drain(drained);
+        cluster.run(MINUTES);
+        var move = storage.move("db-2", "").getOperations(0).getId();
+        storage.succeed();
+
+        var backup = storage.calls
+                .backup(BackupVolumeRequest.newBuilder().setName("db-2").build())
+                .getOperations(0)
+                .getId();
+        storage.succeed();
+
+        assertThat(status(backup)).isEqualTo("done");
+        assertThat(status(move))
+                .isEqualTo("waiting for the replica db.1 to be healthy (" + drained + " is drained)" + OVERRIDE);
+        quorum.activate(drained);
+        IntStream.range(0, 3).forEach(_ -> storage.succeed());
+        assertThat(status(move)).isEqualTo("done");
+    }
+
+    private String status(String operation) {
+        return StorageOperations.status(cluster.state().operations().get(operation));
+    }
+
+    @Test
+    void membersOnOneHostAreReportedAndSpread() {
+        deployOnOneNode(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        assertThat(problems())
+                .containsExactly(
+                        "db has 3 of its 3 members on node1: Spread them: muster service rebalance --move-volumes db");
+
+        storage.calls.spread(SpreadVolumesRequest.newBuilder().setId("db").build());
+        IntStream.range(0, 4).forEach(_ -> storage.succeed());
+
+        assertThat(quorum.serving("db")).map(Task::getNodeId).containsExactlyInAnyOrder("node1", "node2", "node3");
+        assertThat(problems()).isEmpty();
+        assertThat(storage.calls
+                        .spread(SpreadVolumesRequest.newBuilder().setId("db").build())
+                        .getOperationsList())
+                .isEmpty();
+    }
+
+    @Test
+    void membersThatNoOtherNodeCouldTakeAreNoProblem() {
+        deployOnOneNode(Specs.constrained(Quorum.members("db", 3), "node.id == node1"));
+
+        assertThat(problems()).isEmpty();
+    }
+
+    private List<String> problems() {
+        return cluster.control().status().get(GetHealthRequest.getDefaultInstance()).getProblemsList().stream()
+                .filter(problem -> problem.getTopic() == HealthProblem.Topic.SPREAD)
+                .map(problem -> problem.getName() + " " + problem.getText() + ": " + problem.getFix())
+                .toList();
+    }
+}
