@@ -33,6 +33,7 @@ import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.security.trust.ExternalAuthority;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -203,6 +204,9 @@ public final class Simulation {
 
     public void availability(String id, Availability availability) {
         node(id, node -> {
+            if (!NodeEligibility.isDrained(node.build())) {
+                node.setDrainedAfter(state().version());
+            }
             node.getSpecBuilder().setAvailability(availability);
             return node;
         });

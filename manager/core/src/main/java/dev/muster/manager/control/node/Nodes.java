@@ -31,6 +31,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.service.placement.HostAnswers;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -117,6 +118,7 @@ public final class Nodes {
                 }
             }
             var changed = node.toBuilder()
+                    .setDrainedAfter(NodeEligibility.isDrained(node) ? node.getDrainedAfter() : state.version())
                     .setSpec(request.getSpec())
                     .setSpecChangedAfter(node.getMeta().getVersion())
                     .build();

@@ -10,7 +10,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UnseenLoss;
 import dev.muster.api.Volume;
 import dev.muster.manager.consequence.UnseenLosses;
-import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -80,12 +79,9 @@ public final class Recovery {
                                 : "can tolerate a manager" + " failure again");
             case SERVICE -> health.service(id).map(Recovery::service).orElse(REMOVED);
             case SPREAD ->
-                state.service(id).isEmpty()
-                        ? REMOVED
-                        : state.service(id)
-                                .filter(service -> Members.byNode(state, service).values().stream()
-                                        .noneMatch(tasks -> Members.areMost(service, tasks)))
-                                .map(_ -> "no longer has most of its members on one host");
+                state.service(id)
+                        .map(service -> SpreadHealth.recovery(state, service))
+                        .orElse(REMOVED);
             case ADDRESS -> AddressHealth.recovery(state, id);
             case ROUTE -> health.routes(id).isEmpty() ? REMOVED : RouteHealth.recovery(health, id, attempt);
             case DEPLOY ->

@@ -29,6 +29,13 @@ final class SpreadHealth {
                 .toList();
     }
 
+    /** Empty if the problem has ended only because no other node can take a member now. */
+    static Optional<String> recovery(ClusterState state, Service service) {
+        return Optional.of("no longer has most of its members on one host")
+                .filter(_ -> Members.byNode(state, service).values().stream()
+                        .noneMatch(tasks -> Members.areMost(service, tasks)));
+    }
+
     private static HealthProblem problem(ClusterState state, Service service, List<Task> tasks) {
         var name = Names.of(service);
         var host = NodeName.of(state, tasks.getFirst().getNodeId());

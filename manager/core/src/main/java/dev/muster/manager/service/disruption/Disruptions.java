@@ -2,6 +2,7 @@ package dev.muster.manager.service.disruption;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
+import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The limit on planned stops: a replica that serves is stopped only while fewer other slots of its service are
@@ -42,6 +44,9 @@ public final class Disruptions {
 
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
+
+    private static final Comparator<Node> DRAINS =
+            Comparator.comparingLong(Node::getDrainedAfter).thenComparing(Node::getId);
 
     private final ClusterState state;
     private final Instant now;
@@ -171,7 +176,8 @@ public final class Disruptions {
                 || waitingSince(slots.service, tasks.getFirst())
                         .plus(Outage.TIMEOUT)
                         .isAfter(now);
-        var others = slots.outages.values().stream()
+        var others = Stream.concat(
+                        slots.outages.values().stream(), members ? ahead(slots, tasks.getFirst()) : Stream.empty())
                 .filter(outage -> tasks.stream()
                         .noneMatch(task -> task.getSlot() == outage.task().getSlot()))
                 .filter(outage -> patient || outage.kind() != Outage.Kind.UNPLANNED)
@@ -183,11 +189,34 @@ public final class Disruptions {
         var first = Collections.min(others, Comparator.comparing(Outage::until));
         var name = slots.service.getSpec().getAnnotations().getName();
         var text = last.text(state) + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : "")
+                + (sharesNode(last, tasks.getFirst()) ? ". Both are on that node: drain it with --move-volumes" : "")
                 + ". To go on anyway: muster service update -d --update-parallelism 0 " + name;
         return Optional.of(new Wait(
                 text,
                 Collections.min(List.of(first.until(), now.plus(RECHECK))),
                 last.until().equals(Instant.MAX)));
+    }
+
+    /** Whether the wait cannot end while the task's node is drained. */
+    private boolean sharesNode(Outage outage, Task task) {
+        return Explained.of(outage.task()).is(Code.VOLUME_ELSEWHERE)
+                && Members.lastPlaced(SlotNames.tasksAround(state, outage.task()))
+                        .filter(last -> last.getNodeId().equals(task.getNodeId()))
+                        .isPresent();
+    }
+
+    /**
+     * The members on nodes that were drained before the task's. If each service chose a node of its own, no node would
+     * become empty, and none would return.
+     */
+    private Stream<Outage> ahead(Slots slots, Task task) {
+        var own = state.node(task.getNodeId()).filter(NodeEligibility::isDrained);
+        return own.stream()
+                .flatMap(node -> slots.serving.values().stream()
+                        .filter(other -> state.node(other.getNodeId())
+                                .filter(first -> NodeEligibility.isDrained(first) && DRAINS.compare(first, node) < 0)
+                                .isPresent()))
+                .map(other -> new Outage(other, Outage.Kind.NEXT, Instant.MAX));
     }
 
     /** When the update or the move began that is to stop the task. */

@@ -1,6 +1,5 @@
 package dev.muster.manager.service.disruption;
 
-import dev.muster.api.Availability;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -48,7 +47,9 @@ record Outage(Task task, Kind kind, Instant until) {
         /** Its task has failed, is unhealthy or unheard, or has never run. */
         UNPLANNED,
         /** Its new task is healthy, but not yet for the delay. */
-        SETTLING
+        SETTLING,
+        /** Its member still serves, but has the first turn to stop. */
+        NEXT
     }
 
     /**
@@ -149,6 +150,9 @@ record Outage(Task task, Kind kind, Instant until) {
         if (kind == Kind.SETTLING) {
             return name + " to stay healthy for the update delay";
         }
+        if (kind == Kind.NEXT) {
+            return name + " to leave " + NodeName.of(state, task.getNodeId()) + ", which was drained first";
+        }
         return name + " to be healthy"
                 + Members.lastPlaced(SlotNames.tasksAround(state, task))
                         .flatMap(last -> state.node(last.getNodeId()))
@@ -161,6 +165,6 @@ record Outage(Task task, Kind kind, Instant until) {
         if (node.getStatus().getState() != NodeState.NODE_READY) {
             return node.getStatus().getState() == NodeState.NODE_DOWN ? "down" : "not connected";
         }
-        return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN ? "drained" : "paused";
+        return NodeEligibility.isDrained(node) ? "drained" : "paused";
     }
 }

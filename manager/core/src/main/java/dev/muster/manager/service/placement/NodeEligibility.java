@@ -17,7 +17,11 @@ public final class NodeEligibility {
 
     /** Whether the node's tasks have to move elsewhere: it is drained, down, or removed. */
     public static boolean evicts(Optional<Node> node) {
-        return unreachable(node) || node.orElseThrow().getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN;
+        return unreachable(node) || isDrained(node.orElseThrow());
+    }
+
+    public static boolean isDrained(Node node) {
+        return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN;
     }
 
     /** Whether no more reports of the node's tasks can be expected: it is down or removed. */

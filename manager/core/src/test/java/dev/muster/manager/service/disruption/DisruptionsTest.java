@@ -220,6 +220,19 @@ class DisruptionsTest {
     }
 
     @Test
+    void aSecondMemberOnADrainedNodeAdvisesToMoveTheVolumes() {
+        deployOnOneNode(Quorum.members("db", 2));
+
+        quorum.drain("node1");
+        cluster.run(HOUR);
+
+        assertThat(quorum.waits())
+                .singleElement()
+                .asString()
+                .contains("(node1 is drained). Both are on that node: drain it with --move-volumes");
+    }
+
+    @Test
     void movesOfTwoMembersTakeTurns() {
         deployOnOneNode(Quorum.members("db", 3));
         quorum.keep("db", 2);

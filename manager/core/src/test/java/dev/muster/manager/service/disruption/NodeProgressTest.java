@@ -87,6 +87,22 @@ class NodeProgressTest {
         }
     }
 
+    @Test
+    void drainsAtTheSameTimeEndOneAfterTheOtherInTheirOrder() {
+        for (var name : List.of("a", "b", "c", "d")) {
+            quorum.storage().deploy(Quorum.members(name, 3));
+            quorum.keep(name, 2);
+        }
+        var order = List.of("node2", "node3", "node1");
+
+        order.forEach(quorum::drain);
+
+        for (var node : order) {
+            await(node);
+            quorum.activate(node);
+        }
+    }
+
     private void await(String node) {
         for (int i = 0; !waits(node).isEmpty(); i++) {
             assertThat(i).as("%s", waits(node)).isLessThan(300);
