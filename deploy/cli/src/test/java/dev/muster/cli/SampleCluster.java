@@ -5,13 +5,11 @@ import static dev.muster.cli.Messages.message;
 import com.google.protobuf.ByteString;
 import dev.muster.api.AddressCalls;
 import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.Availability;
 import dev.muster.api.ClusterVolumeCalls;
 import dev.muster.api.ClusterVolumeResponse;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateAddressResponse;
 import dev.muster.api.CreateConfigResponse;
-import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.CreateSecretResponse;
 import dev.muster.api.CreateServiceResponse;
@@ -75,7 +73,6 @@ import dev.muster.api.SetBackupTargetResponse;
 import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StackKeyCalls;
-import dev.muster.api.StandaloneSpec;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.TrustCalls;
@@ -89,26 +86,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** A daemon's answers for a cluster of one node, with one richly filled object of each kind. */
 final class SampleCluster {
     private static final String SELF = "node_id: 'n1' state: LOCAL_ACTIVE control_available: true cdi_dirs: '/c'";
-    private static final String UPGRADED = "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
-
-    /** An envelope with an {@code ExecOutput} whose end says nothing. */
-    private static final String ENDED = "\0\0\0\0\u0002*\0";
-
-    /** The status of a link to /g. */
-    private static final String FILE = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nX-Docker-Container-Path-Stat: "
-            + Base64.getEncoder().encodeToString("{\"linkTarget\":\"/g\"}".getBytes(StandardCharsets.ISO_8859_1))
-            + "\r\n\r\n";
-
-    private static final String CONTAINERS = "[{\"Id\":\"0123456789abcdef\",\"Names\":[\"/c\"],"
-            + "\"Image\":\"nginx:1@sha256:0\",\"Command\":\"sleep a long time, and then longer\",\"Created\":1,"
-            + "\"State\":\"running\",\"Status\":\"Up\",\"SizeRw\":1500}]";
 
     /** A well-formed certificate. */
     static final String ROOT = resource("/root.pem");
@@ -170,7 +152,7 @@ final class SampleCluster {
         cluster(daemon);
         services(daemon);
         others(daemon);
-        containers(daemon);
+        SampleContainers.answer(daemon);
         ofTheNode(daemon);
     }
 
@@ -302,11 +284,7 @@ final class SampleCluster {
                 .forEach(call -> daemon.on(call, begun));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
-        daemon.on(
-                ControlCalls.getNodeProgress(),
-                GetNodeProgressResponse.newBuilder()
-                        .setAvailability(Availability.AVAILABILITY_DRAIN)
-                        .build());
+        daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.getDefaultInstance());
         daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
         daemon.on(
                 StorageCalls.listStorage(),
@@ -354,54 +332,5 @@ final class SampleCluster {
                 .json("/configs/c", "{\"ID\":\"j\"}")
                 .json("/networks/front", "{\"Id\":\"f\"}")
                 .json("/networks/front?verbose=true", "{\"Id\":\"f\",\"Services\":{}}");
-    }
-
-    private static void containers(FakeDaemon daemon) {
-        // The image "missing" is there at every second request.
-        var pulled = new AtomicBoolean();
-        daemon.json("/containers/json", CONTAINERS)
-                .json(
-                        "/containers/c/json",
-                        "{\"Id\":\"c\",\"State\":{\"Running\":true},\"Config\":{\"OpenStdin\":true}}")
-                .raw(
-                        NodeCalls.createContainer(),
-                        request -> request.read(StandaloneSpec.parser())
-                                                .getContainer()
-                                                .getImage()
-                                                .equals("missing")
-                                        && !pulled.getAndSet(!pulled.get())
-                                ? FakeDaemon.refusal(404, "not_found", "No such image")
-                                : FakeDaemon.ok(
-                                        "application/proto",
-                                        CreateContainerResponse.newBuilder()
-                                                .setId("c")
-                                                .build()
-                                                .toByteArray()))
-                .json("/containers/c", "")
-                .json("/containers/c/start", "")
-                .json("/containers/c/update", "{}")
-                .json("/containers/prune", "{}")
-                .json("/networks/front/connect", "")
-                .json("/networks/front/disconnect", "")
-                .json(
-                        "/events",
-                        "{\"Type\":\"container\",\"Action\":\"die\",\"Actor\":{\"ID\":\"c\"},\"timeNano\":1}\n")
-                .json("/containers/c/stats", "{\"id\":\"0123456789abcdef\",\"name\":\"/c\"}")
-                .json("/containers/0123456789abcdef/stats", "{\"id\":\"0123456789abcdef\",\"name\":\"/c\"}")
-                .json("/containers/c/kill", "")
-                .json("/containers/c/stop", "")
-                .json("/containers/c/restart", "")
-                .json("/containers/c/export", "archive")
-                .json("/containers/c/logs", "")
-                .json("/containers/c/exec", "{\"Id\":\"e\"}")
-                .json("/exec/e/start", "")
-                .json("/containers/c/wait", "{\"StatusCode\":0}")
-                .raw("/containers/c/attach", _ -> UPGRADED.getBytes(StandardCharsets.ISO_8859_1))
-                .raw(
-                        "/containers/c/archive",
-                        request -> request.method().equals("HEAD")
-                                ? FILE.getBytes(StandardCharsets.ISO_8859_1)
-                                : FakeDaemon.ok("application/x-tar", new byte[0]))
-                .raw(ControlCalls.exec(), _ -> (UPGRADED + ENDED).getBytes(StandardCharsets.ISO_8859_1));
     }
 }
