@@ -25,6 +25,8 @@ enum EventKind {
     WORKER_FAILS_IN_PART,
     /** Docker's client ends the ledger's backups, and services go back to an earlier secret: see {@link Losses}. */
     CHANGES_TAKE_AWAY,
+    /** An unhealthy task is kept, and two hosts with members of one service are drained: see {@link Maintenance}. */
+    MEMBERS_ARE_KEPT,
     /** One of the {@link LedgerEvents}. A round has as many as there are. */
     LEDGER
 }

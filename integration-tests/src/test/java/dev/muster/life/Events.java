@@ -25,7 +25,8 @@ final class Events {
             EventKind.STACK_GOES_BACK,
             EventKind.WORKER_FAILS_IN_PART,
             EventKind.LEDGER,
-            EventKind.CHANGES_TAKE_AWAY);
+            EventKind.CHANGES_TAKE_AWAY,
+            EventKind.MEMBERS_ARE_KEPT);
 
     /** A third of the ledger's kinds, because these events take longest. */
     private static final int OF_LEDGER = LedgerEvents.Kind.values().length / 3;
@@ -79,7 +80,7 @@ final class Events {
             round.addAll(
                     0, List.of(EventKind.WORKER_FAILS_IN_PART, EventKind.STACK_GOES_BACK, EventKind.ROUTE_IS_RENAMED));
             round.addAll(0, Collections.nCopies(OF_LEDGER, EventKind.LEDGER));
-            round.addFirst(EventKind.CHANGES_TAKE_AWAY);
+            round.addAll(0, List.of(EventKind.MEMBERS_ARE_KEPT, EventKind.CHANGES_TAKE_AWAY));
         }
         EventKind kind = round.removeLast();
         boolean overlaps = overlapping.contains(kind);
@@ -128,6 +129,12 @@ final class Events {
                 touchAll();
                 new Losses(life).endBackupsUnseen();
                 new Losses(life).goBackToSecret();
+            }
+            case MEMBERS_ARE_KEPT -> {
+                restoreHosts();
+                touchAll();
+                new Maintenance(life).keepUnhealthyTask();
+                new Maintenance(life).drainTwoHosts();
             }
             case LEDGER -> {
                 touched.addAll(List.of(Service.values()));
