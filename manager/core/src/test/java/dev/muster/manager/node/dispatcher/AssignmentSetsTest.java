@@ -200,6 +200,18 @@ class AssignmentSetsTest {
         assertThat(endpoint("node1", FRONT, "web2").getStopping()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"s_db, true", "s_web, false"})
+    void aTemplateMayGiveATaskTheNameOfItsOwnServiceOnly(String hostname, boolean known) {
+        cluster.task(
+                "db1",
+                task -> task.setStatus(Cluster3.status(TaskState.TASK_RUNNING).toBuilder()
+                        .setContainer(ContainerStatus.newBuilder().setHostname(hostname))));
+
+        assertThat(endpoint("node2", BACK, "db1").getNamesList().contains(hostname))
+                .isEqualTo(known);
+    }
+
     @Test
     void aServiceNamesItsStack() {
         cluster.service(
