@@ -51,7 +51,11 @@ public final class TarReader {
 
         void skipRest() throws IOException {
             try {
-                in.skipNBytes(left + padding);
+                in.skipNBytes(left);
+                // Docker's client omits the last padding when it adds a Dockerfile to a context.
+                if (padding > 0 && in.read() >= 0) {
+                    in.skipNBytes(padding - 1);
+                }
             } catch (EOFException _) {
                 throw new EOFException(TarHeader.TRUNCATED);
             }

@@ -176,6 +176,13 @@ class TarTest {
         new TarWriter(whole).add(ENTRIES.get(1), new ByteArrayInputStream(new byte[600]));
         for (int length = 1; length < whole.size(); length++) {
             var cut = reader(Arrays.copyOf(whole.toByteArray(), length));
+            if (length == whole.size() - 424) {
+                cut.next();
+                assertThat(cut.next())
+                        .as("only the whole padding is missing, as from Docker's client")
+                        .isEmpty();
+                continue;
+            }
             assertThatThrownBy(() -> {
                         cut.next();
                         cut.content().readAllBytes();
