@@ -50,7 +50,7 @@ public record BuildSandbox(Containers containers, String runtime, String cgroupP
         var flags = new ArrayList<>(List.of(
                 "--isolation=oci",
                 // By its name, buildah would prefer the one in /usr/bin to the one that the containers have.
-                "--runtime=" + SearchPath.ofProcess().find(runtime).orElse(Path.of(runtime)),
+                "--runtime=" + program(),
                 "--runtime-flag=root=" + job.resolve("runtime"),
                 "--cgroup-parent=" + cgroup()));
         var gateway = "127.0.0.1";
@@ -72,6 +72,14 @@ public record BuildSandbox(Containers containers, String runtime, String cgroupP
             flags.add("--add-host=" + host.replace(":host-gateway", ":" + gateway));
         }
         return flags;
+    }
+
+    /** Steps get runc instead of crun where both are there: crun 1.8 sets no HOME for a user that has only a number. */
+    private Path program() {
+        var path = SearchPath.ofProcess();
+        return path.find(runtime.equals("crun") ? "runc" : runtime)
+                .or(() -> path.find(runtime))
+                .orElse(Path.of(runtime));
     }
 
     private Sandbox attach() throws InterruptedException {

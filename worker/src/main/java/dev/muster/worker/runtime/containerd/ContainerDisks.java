@@ -9,6 +9,7 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -77,6 +78,13 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
                         .flatMap(layers -> Stream.of(layers.split(":", -1)))
                         .map(Path::of)
                         .toList());
+    }
+
+    /** Whether the container has its own version of a file, by its path without the first slash. */
+    static boolean hasWritten(List<Mount> mounts, String path) {
+        return option(mounts.getFirst().getOptionsList(), "upperdir=")
+                .filter(written -> Files.exists(Path.of(written, path), LinkOption.NOFOLLOW_LINKS))
+                .isPresent();
     }
 
     private static Optional<String> option(List<String> options, String name) {

@@ -2,7 +2,6 @@ package dev.muster.worker.runtime.containerd;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import dev.muster.api.Explained;
 import dev.muster.containerd.tasks.CreateTaskRequest;
 import dev.muster.containerd.tasks.DeleteTaskRequest;
 import dev.muster.containerd.tasks.GetRequest;
@@ -20,6 +19,7 @@ import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
+import dev.muster.worker.runtime.oci.OciProcess;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,12 +47,15 @@ record ContainerTasks(ContainerdClient client) {
         try {
             client.tasks().create(request.build());
         } catch (StatusRuntimeException e) {
-            RuntimeFailure failure = client.failure("create container " + plan.id(), e);
+            var what = "create container " + plan.id();
+            if (!ContainerdClient.refused(e)) {
+                throw client.failure(what, e);
+            }
             // A refusal by the OCI runtime means an invalid plan: a missing command or mount source.
-            throw ContainerdClient.refused(e)
-                    ? new RuntimeFailure(
-                            Kind.INVALID, new Explained(failure.reason(), String.valueOf(failure.getMessage())), e)
-                    : failure;
+            var program =
+                    OciProcess.arguments(plan.spec(), plan.image().config()).getFirst();
+            var words = FailureText.naming(program, String.valueOf(e.getStatus().getDescription()));
+            throw new RuntimeFailure(Kind.INVALID, FailureText.explained(what, words), e);
         }
     }
 

@@ -132,6 +132,9 @@ public final class ContainerdRuntime implements ContainerRuntime {
                 MappedMounts mapped = new MappedMounts(plan)) {
             ContainerDisks.mark(mounts);
             ContainerUser user = user(plan.image(), files, plan.spec());
+            if (!user.listed() && ContainerDisks.hasWritten(mounts, "etc/passwd")) {
+                user = user.asListed();
+            }
             host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
             var devices = HostDevices.of(plan, HostDevices.edits(plan.spec(), cdi), user);
             boolean hooks = !devices.edits().hooks().isEmpty();
@@ -298,9 +301,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private byte[] process(String containerId, ExecCommand command) {
         byte[] spec = records.find(containerId).getSpec().getValue().toByteArray();
         host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
-        Optional<ContainerUser> user =
-                command.user().map(each -> ImageUsers.resolveInside(pid(containerId), each, command.groups()));
-        return OciSpec.writeExec(spec, command, user);
+        return OciSpec.writeExec(
+                spec, command, user -> ImageUsers.resolveInside(pid(containerId), user, command.groups()));
     }
 
     private int pid(String containerId) {

@@ -64,7 +64,8 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
             if (ContainerdClient.refused(e)) {
                 throw new RuntimeFailure(
                         Kind.INVALID,
-                        FailureText.reason(String.valueOf(e.getStatus().getDescription())),
+                        FailureText.reason(FailureText.naming(
+                                program, String.valueOf(e.getStatus().getDescription()))),
                         e);
             }
             throw client.failure("run " + program + " in container " + containerId, e);

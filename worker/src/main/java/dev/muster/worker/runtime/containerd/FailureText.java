@@ -3,6 +3,7 @@ package dev.muster.worker.runtime.containerd;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -30,9 +31,22 @@ final class FailureText {
             Pattern.compile("exec: \"(.+)\": executable file not found in \\$PATH"),
             Pattern.compile("executable file [`'](.+)[`'] not found in \\$PATH(?:: No such file or directory)?"));
 
-    private static final Pattern NOT_EXECUTABLE = Pattern.compile("exec: \"(.+)\": permission denied");
+    private static final Pattern NOT_EXECUTABLE =
+            Pattern.compile("exec: \"(.+)\": (?:is a directory: )?permission denied");
+
+    /** The same in the words of crun. Version 1.8 does not name the file. */
+    private static final Pattern CRUN_NOT_EXECUTABLE = Pattern.compile(
+            "(?:open executable|the path [`'].+[`'] (?:exists but it is not executable|is not a regular file))"
+                    + "(?:: (?:Permission denied|Operation not permitted))?");
 
     private FailureText() {}
+
+    /** A refusal to start a program, in runc's words if it is not executable. Clients choose their exit code by them. */
+    static String naming(String program, String words) {
+        return CRUN_NOT_EXECUTABLE
+                .matcher(words)
+                .replaceFirst(Matcher.quoteReplacement("exec: \"" + program + "\": permission denied"));
+    }
 
     /** The reason for the status of a task, with the text of {@link #of}. */
     static Explained explained(String what, String words) {

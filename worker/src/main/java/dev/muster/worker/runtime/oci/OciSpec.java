@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A container's OCI runtime spec. Pure: same input, same bytes. Anything in the plan that cannot be provided is refused
@@ -87,6 +88,7 @@ public final class OciSpec {
         }
         kernel.getAnnotationsMap()
                 .forEach((key, value) -> root.withObjectProperty("annotations").put(key, value));
+        DefaultHome.addTo(root, plan, user);
         OciDevices.addTo(root, edits);
         root.set("mounts", OciMounts.of(plan, edits.mounts(), host));
         ObjectNode linux = root.putObject("linux");
@@ -115,15 +117,18 @@ public final class OciSpec {
     /**
      * The process of a command that runs inside a container, from that container's spec.
      *
-     * @param user resolved, if the command names one
+     * @param users resolves a user in the running container
      */
-    public static byte[] writeExec(byte[] containerSpec, ExecCommand command, Optional<ContainerUser> user) {
+    public static byte[] writeExec(byte[] containerSpec, ExecCommand command, Function<String, ContainerUser> users) {
         ObjectNode process;
         List<Long> deviceGroups;
+        boolean defaultHome;
+        Optional<ContainerUser> user = command.user().map(users);
         // Reads no further than the process: most of a spec is its seccomp profile.
         try {
             process = (ObjectNode) JSON.reader().at("/process").readTree(containerSpec);
             deviceGroups = user.isEmpty() ? List.of() : OciDevices.groups(JSON.readTree(containerSpec));
+            defaultHome = DefaultHome.isIn(process) && DefaultHome.isMarked(JSON.readTree(containerSpec));
         } catch (java.io.IOException | ClassCastException e) {
             throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "the container's stored spec cannot be read", e);
         }
@@ -142,6 +147,9 @@ public final class OciSpec {
             String entry = each.asText();
             environment.put(entry.substring(0, entry.indexOf('=')), entry);
         }
+        if (defaultHome) {
+            environment.remove("HOME");
+        }
         if (command.terminal().isPresent()) {
             environment.putIfAbsent("TERM", "TERM=xterm");
         }
@@ -153,6 +161,12 @@ public final class OciSpec {
                 environment.put(entry.substring(0, equals), entry);
             }
         }
+        // The container may have added its user to /etc/passwd since it started.
+        user.or(() -> defaultHome
+                        ? Optional.of(users.apply(process.at("/user/uid").asText()))
+                        : Optional.empty())
+                .filter(each -> !each.listed())
+                .ifPresent(_ -> environment.putIfAbsent("HOME", DefaultHome.VARIABLE));
         process.set("env", OciProcess.strings(environment.values()));
         return bytes(process);
     }

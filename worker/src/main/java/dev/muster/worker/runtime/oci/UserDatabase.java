@@ -71,7 +71,7 @@ public record UserDatabase(List<User> users, List<Group> groups) {
         for (String group : additional) {
             all.add(groupId(group));
         }
-        return new ContainerUser(uid, gid, List.copyOf(all));
+        return new ContainerUser(uid, gid, List.copyOf(all), users.stream().anyMatch(each -> each.uid() == uid));
     }
 
     /** Root is known in every image, even in one without files. */

@@ -2,9 +2,12 @@ package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureTextTest {
     private static final String ID = "19911317c97e0b1c2d3e4f5061728394a5b6c7d8e9f00112233445566778899a";
@@ -16,6 +19,22 @@ class FailureTextTest {
         assertThat(FailureText.reason("blob sha256:" + ID + " is gone"))
                 .as("a digest is needed whole")
                 .isEqualTo("blob sha256:" + ID + " is gone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "open executable: Permission denied",
+                "open executable: Operation not permitted",
+                "the path `/a$1` exists but it is not executable: Operation not permitted",
+                "the path `/a$1` is not a regular file: Operation not permitted",
+                "exec: \"/a$1\": permission denied"
+            })
+    void everyRuntimeNamesTheCommandThatIsNotExecutable(String words) {
+        assertThat(FailureText.explained(
+                        "start", FailureText.naming("/a$1", "crun create failed: " + words + ": unknown")))
+                .isEqualTo(Explained.of(
+                        Code.COMMAND_NOT_EXECUTABLE, "/a$1", "exec: \"/a$1\": permission denied: cannot start"));
     }
 
     @ParameterizedTest

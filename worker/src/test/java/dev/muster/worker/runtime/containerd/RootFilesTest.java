@@ -60,7 +60,7 @@ class RootFilesTest {
         linkEtcToAStore();
         try (var files = files()) {
             assertThat(new ImageUsers().resolve("chain", files, "nixbld", List.of()))
-                    .isEqualTo(new ContainerUser(30001, 30000, List.of(30000L)));
+                    .isEqualTo(new ContainerUser(30001, 30000, List.of(30000L), true));
             assertThat(files.text("/etc/group")).as("hidden by the link").isEmpty();
             var tmpfs = new ContainerMount.Tmpfs("/etc/run", 0, 0, List.of(), false);
             assertThat(files.completed(List.of(tmpfs))).containsExactly(tmpfs.withMode(0710));

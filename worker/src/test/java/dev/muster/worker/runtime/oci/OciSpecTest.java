@@ -348,11 +348,11 @@ class OciSpecTest {
                 Optional.empty(),
                 Optional.empty());
         JsonNode process = new ObjectMapper()
-                .readTree(OciSpec.writeExec(written, command, Optional.of(new ContainerUser(5, 6, List.of(6L, 7L)))));
+                .readTree(OciSpec.writeExec(written, command, _ -> new ContainerUser(5, 6, List.of(6L, 7L), false)));
         assertThat(strings(process.path("args"))).containsExactly("check", "it");
         assertThat(process.path("terminal").asBoolean()).isFalse();
         assertThat(strings(process.path("env")))
-                .contains("A=9", "NEW=1", "HOSTNAME=box")
+                .contains("A=9", "NEW=1", "HOSTNAME=box", "HOME=/")
                 .noneMatch(entry -> entry.matches("A=1|PATH.*|UNSET.*"));
         assertThat(process.path("user").toString()).isEqualTo("{\"uid\":5,\"gid\":6,\"additionalGids\":[6,7]}");
         assertThat(process.at("/capabilities/bounding")).hasSize(14);

@@ -15,14 +15,14 @@ class UserDatabaseTest {
     @Test
     void resolvesNamesAndNumbersWithTheirGroups() {
         assertThat(users.resolve("", List.of())).isEqualTo(ContainerUser.root());
-        assertThat(users.resolve("www", List.of())).isEqualTo(new ContainerUser(33, 34, List.of(34L, 40L, 50L)));
-        assertThat(users.resolve("33", List.of())).isEqualTo(new ContainerUser(33, 34, List.of(34L, 40L, 50L)));
-        assertThat(users.resolve("www:logs", List.of())).isEqualTo(new ContainerUser(33, 40, List.of(40L)));
+        assertThat(users.resolve("www", List.of())).isEqualTo(new ContainerUser(33, 34, List.of(34L, 40L, 50L), true));
+        assertThat(users.resolve("33", List.of())).isEqualTo(new ContainerUser(33, 34, List.of(34L, 40L, 50L), true));
+        assertThat(users.resolve("www:logs", List.of())).isEqualTo(new ContainerUser(33, 40, List.of(40L), true));
         assertThat(users.resolve("www:7", List.of("web", "99")))
-                .isEqualTo(new ContainerUser(33, 7, List.of(7L, 34L, 99L)));
-        assertThat(users.resolve("1234", List.of())).isEqualTo(new ContainerUser(1234, 0, List.of(0L)));
-        assertThat(users.resolve("1234:web", List.of())).isEqualTo(new ContainerUser(1234, 34, List.of(34L)));
-        assertThat(users.resolve(":web", List.of())).isEqualTo(new ContainerUser(0, 34, List.of(34L)));
+                .isEqualTo(new ContainerUser(33, 7, List.of(7L, 34L, 99L), true));
+        assertThat(users.resolve("1234", List.of())).isEqualTo(new ContainerUser(1234, 0, List.of(0L), false));
+        assertThat(users.resolve("1234:web", List.of())).isEqualTo(new ContainerUser(1234, 34, List.of(34L), false));
+        assertThat(users.resolve(":web", List.of())).isEqualTo(new ContainerUser(0, 34, List.of(34L), true));
     }
 
     @Test
