@@ -2,7 +2,9 @@ package dev.muster.worker.container;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.CreateContainerResponse;
+import dev.muster.api.ExposedPorts;
 import dev.muster.api.GeneratedNames;
+import dev.muster.api.LetterCase;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PredefinedNetwork;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
 /** The stand-alone containers of this node. Closing leaves them running. Any thread. */
 public final class Standalones implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Standalones.class.getName());
-    private static final Pattern EXPOSED = Pattern.compile("([0-9]{1,5})(?:/(tcp|udp))?");
+    private static final Pattern EXPOSED = Pattern.compile("([0-9]{1,5})/(tcp|udp|sctp)");
 
     private final StandaloneParts parts;
     private final Function<String, ImageHandle> images;
@@ -203,14 +205,14 @@ public final class Standalones implements AutoCloseable {
         if (!asked.getPublishAllPorts() || !StandaloneRules.hasOwnNetwork(asked)) {
             return List.of();
         }
-        return Stream.concat(asked.getExposedPortsList().stream(), image.config().exposedPorts().stream())
+        return Stream.concat(
+                        ExposedPorts.each(asked.getExposedPortsList()).stream(), image.config().exposedPorts().stream())
                 .sorted()
                 .map(EXPOSED::matcher)
                 .filter(Matcher::matches)
                 .map(port -> PortConfig.newBuilder()
                         .setTargetPort(Integer.parseInt(port.group(1)))
-                        .setProtocol(
-                                "udp".equals(port.group(2)) ? PortProtocol.PROTOCOL_UDP : PortProtocol.PROTOCOL_TCP)
+                        .setProtocol(PortProtocol.valueOf("PROTOCOL_" + LetterCase.upper(port.group(2))))
                         .build())
                 .distinct()
                 .filter(port -> asked.getPortsList().stream()

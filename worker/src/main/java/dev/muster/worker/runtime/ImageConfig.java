@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The settings in an image that say how to run it. Absent lists and maps are empty, absent texts are "".
  *
- * @param exposedPorts as written: "80/tcp"
+ * @param exposedPorts one entry for each port: "80/tcp"
  * @param volumes paths that need a volume
  */
 public record ImageConfig(

@@ -41,7 +41,7 @@ final class EffectiveSpec {
             spec.clearHealthcheck();
         }
         var own = container.own().toBuilder().setContainer(spec).clearBinds().clearExposedPorts();
-        SummaryJson.exposed(container).forEach(port -> own.addExposedPorts(port.contains("/") ? port : port + "/tcp"));
+        own.addAllExposedPorts(SummaryJson.exposed(container));
         return own.addAllBinds(volumes).build();
     }
 

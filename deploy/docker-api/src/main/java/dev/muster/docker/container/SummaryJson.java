@@ -2,6 +2,7 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.ExposedPorts;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -131,7 +132,7 @@ record SummaryJson(NodeServices node) {
 
     static List<String> exposed(TaskContainer container) {
         return Stream.concat(
-                        container.own().getExposedPortsList().stream(),
+                        ExposedPorts.each(container.own().getExposedPortsList()).stream(),
                         container.image().stream().flatMap(image -> image.config().exposedPorts().stream()))
                 .distinct()
                 .sorted()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.ExposedPorts;
 import dev.muster.api.LetterCase;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -103,10 +104,10 @@ public final class ConfigurationChanges {
     }
 
     private void expose(String instruction, String port) {
-        if (!port.matches("[0-9]{1,5}(-[0-9]{1,5})?(/(tcp|udp|sctp))?")) {
+        if (!port.matches("(?i)[0-9]{1,5}(-[0-9]{1,5})?(/(tcp|udp|sctp))?")) {
             throw invalid(instruction, port + " is not a port");
         }
-        config.withObject("/ExposedPorts").putObject(port.indexOf('/') < 0 ? port + "/tcp" : port);
+        ExposedPorts.each(List.of(port)).forEach(config.withObject("/ExposedPorts")::putObject);
     }
 
     private String directory(String instruction, String value) {

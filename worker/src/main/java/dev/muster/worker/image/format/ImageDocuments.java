@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import dev.muster.api.Digests;
+import dev.muster.api.ExposedPorts;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.JsonValue;
 import dev.muster.oci.MediaTypes;
@@ -155,7 +156,7 @@ public final class ImageDocuments {
                         strings(config.path("Env")),
                         config.path("User").asText(""),
                         config.path("WorkingDir").asText(""),
-                        names(config.path("ExposedPorts")),
+                        Set.copyOf(ExposedPorts.each(names(config.path("ExposedPorts")))),
                         names(config.path("Volumes")),
                         config.path("StopSignal").asText(""),
                         healthcheck(config.path("Healthcheck")),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Digests;
+import dev.muster.api.ExposedPorts;
 import dev.muster.containerd.diff.DiffRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.oci.MediaTypes;
@@ -83,6 +84,10 @@ public final class ImageAssembly {
         new TreeMap<>(labels)
                 .forEach((name, value) ->
                         configuration.withObject("/config/Labels").put(name, value));
+        if (configuration.at("/config/ExposedPorts") instanceof ObjectNode ports) {
+            var each = ExposedPorts.each(ports::fieldNames);
+            each.forEach(ports.removeAll()::putObject);
+        }
         String lease = parts.records().openLease();
         try {
             var known = compressedLayers();
