@@ -82,8 +82,24 @@ class DockerImagesIT {
         assertThat(cluster.type(2, "muster pull -q " + OWN).ok()).isEqualTo(OWN);
         String digest = "muster image inspect --format '{{.Id}}' " + OWN;
         assertThat(cluster.type(2, digest).ok()).isEqualTo(type(digest));
+        theRegistryIsAskedAboutALocalName();
         assertThat(run("docker pull myregistry.com/mine/none").err()).contains("not found");
         assertThat(run("docker search busybox").err()).contains("not supported");
+    }
+
+    private void theRegistryIsAskedAboutALocalName() {
+        var ask =
+                "curl -s --unix-socket ${DOCKER_HOST#unix://} -H \"X-Registry-Auth: $(printf '{\"username\":\"%s\",\"password\":\"%s\"}' "
+                        + cluster.variable("MUSTER_REGISTRY_USER") + " $(cat "
+                        + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE")
+                        + ") | basenc --base64url -w0)\" http://d/distribution/" + OWN + "/json";
+        var pushed = type(ask);
+        assertThat(pushed).contains("\"digest\"");
+        type("tar -c -T /dev/null | docker import - " + OWN);
+        assertThat(type(ask)).contains("the registry has another image");
+        type("docker tag busybox " + OWN);
+        assertThat(type(ask)).isEqualTo(pushed);
+        type("docker push " + OWN);
     }
 
     @Test

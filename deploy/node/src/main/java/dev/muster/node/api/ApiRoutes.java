@@ -143,7 +143,7 @@ final class ApiRoutes {
         }
         var login = part.manager().flatMap(manager -> manager.states().current().loginFor(image));
         return ClusterLogins.ask(
-                login.map(ClusterLogin::getAuth), auth, each -> host.images().find(image, each));
+                login.map(ClusterLogin::getAuth), auth, each -> host.images().findSame(image, each));
     }
 
     /** Empty on a worker, which does not know the shared names. */

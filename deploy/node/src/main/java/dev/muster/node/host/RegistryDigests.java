@@ -88,13 +88,40 @@ public final class RegistryDigests implements ImageResolver, RegistryAccess, Aut
     }
 
     /**
-     * Resolves the image at its registry. Refuses ids and local names, so that Docker's clients do not pin them.
+     * Resolves the image at its registry.
      *
      * @throws ImageFailure if the registry refuses or does not answer in time
      */
     public ResolvedImage find(String image, String registryAuth) {
         var reference = remote(image);
         return ask("the registry of " + image, () -> digests.resolve(reference, registryAuth));
+    }
+
+    /**
+     * Like {@link #find}, but also for a local name if the registry has the same image. Docker's clients pin a service to
+     * the answer, so any other image would replace the local one.
+     */
+    public ResolvedImage findSame(String image, String registryAuth) {
+        var reference = ImageService.reference(image);
+        var local = localId(image);
+        // No user's image is among Docker's official ones, and a node without Internet access would wait for the
+        // answer.
+        if (local.isEmpty() || reference.name().startsWith("docker.io/library/")) {
+            return find(image, registryAuth);
+        }
+        var configuration = "sha256:" + here.assembly().configurationId(local.get());
+        return ask("the registry of " + image, () -> {
+            var found = digests.resolve(reference, registryAuth);
+            if (!new ImageSignatures(registries)
+                    .configurations(found.ref(), registryAuth)
+                    .contains(configuration)) {
+                throw new ImageFailure(
+                        ImageFailure.Kind.NOT_FOUND,
+                        "the registry has another image " + image
+                                + " than this node, whose name from tag, load or import takes precedence: push or pull it");
+            }
+            return found;
+        });
     }
 
     private ImageReference remote(String image) {
