@@ -4,6 +4,7 @@ import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
+import dev.muster.tar.Compression;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.ContainerFailure.Kind;
@@ -29,7 +30,6 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
 
 /**
  * The files of a container, as archives.
@@ -40,7 +40,6 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
     private static final String ARCHIVE = "application/x-tar";
     private static final String STATUS = "X-Docker-Container-Path-Stat";
     private static final int BUFFER_BYTES = 64 * 1024;
-    private static final int GZIP = 0x1f8b;
 
     /** One of the methods below. */
     interface Route {
@@ -151,11 +150,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
 
     /** Clients may compress what they send. */
     private static InputStream unpacked(InputStream body) throws IOException {
-        var archive = new BufferedInputStream(body, BUFFER_BYTES);
-        archive.mark(2);
-        int beginning = (archive.read() << 8) | archive.read();
-        archive.reset();
-        return beginning == GZIP ? new BufferedInputStream(new GZIPInputStream(archive), BUFFER_BYTES) : archive;
+        return new BufferedInputStream(Compression.uncompressed(body, "docker cp - CONTAINER:PATH"), BUFFER_BYTES);
     }
 
     /** Without one, the copies keep the owners that the archive names, as in Docker. */
