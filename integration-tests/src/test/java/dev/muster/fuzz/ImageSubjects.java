@@ -3,6 +3,8 @@ package dev.muster.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.muster.api.Digests;
+import dev.muster.dockerfile.BuildahText;
+import dev.muster.dockerfile.BuildahVersion;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.oci.ArchiveReader;
 import dev.muster.tar.TarFile;
@@ -60,7 +62,9 @@ final class ImageSubjects {
     private static boolean dockerfile(String text) {
         var file = new Dockerfile(text, Map.of("BASE", "d"), "");
         var images = file.images();
-        var _ = file.withImages(images.stream().distinct().collect(Collectors.toMap(image -> image, _ -> "other")));
+        var others = images.stream().distinct().collect(Collectors.toMap(image -> image, _ -> "other"));
+        var _ = new BuildahText(file, others, Map.of(), true);
+        var _ = new BuildahVersion(28).lack(file);
         images.forEach(file::platforms);
         return file.mountsFiles() && images.size() == 3;
     }

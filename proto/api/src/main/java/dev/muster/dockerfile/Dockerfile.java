@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The images that a Dockerfile names, so that they can be provided before a builder runs. Whether the file is valid is
@@ -45,6 +47,9 @@ public final class Dockerfile {
     /** The instructions, each joined into one line, and the lines between them. */
     private final List<String> lines = new ArrayList<>();
 
+    /** Where each of these begins in the file; 0 in a here-document. */
+    private final List<Integer> numbers = new ArrayList<>();
+
     private final List<List<Use>> stages = new ArrayList<>();
     private final Map<String, Integer> stageNumbers = new HashMap<>();
     private final List<Use> needed = new ArrayList<>();
@@ -54,7 +59,13 @@ public final class Dockerfile {
      *
      * @param stage the number of that stage; -1 for an image
      */
-    private record Use(String name, String platform, int stage, int line, int start, int end) {}
+    record Use(String name, String platform, int stage, int line, int start, int end) {}
+
+    /**
+     * @param number where it begins in the file; 0 in a here-document
+     * @param from the base of the stage that it begins
+     */
+    record Line(String text, int number, Optional<Use> from) {}
 
     /** @param target the stage to build; empty: the last one */
     public Dockerfile(String text, Map<String, String> arguments, String target) {
@@ -113,12 +124,15 @@ public final class Dockerfile {
                         flags.lookingAt() && BIND.matcher(flags.group()).find());
     }
 
-    /** The text, with other names for these {@link #images}. */
-    public String withImages(Map<String, String> replacements) {
+    /** The lines, with other names for these {@link #images}. */
+    List<Line> lines(Map<String, String> replacements) {
         var changed = lines.stream().map(StringBuilder::new).toList();
         needed.forEach(use -> changed.get(use.line())
                 .replace(use.start(), use.end(), replacements.getOrDefault(use.name(), use.name())));
-        return String.join("\n", changed) + "\n";
+        var bases = stages.stream().map(List::getFirst).collect(Collectors.toMap(Use::line, use -> use));
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> new Line(changed.get(i).toString(), numbers.get(i), Optional.ofNullable(bases.get(i))))
+                .toList();
     }
 
     private void read(String text, Map<String, String> arguments) {
@@ -126,7 +140,9 @@ public final class Dockerfile {
         var variables = new HashMap<>(arguments);
         var rest = new ArrayDeque<>(text.lines().toList());
         var allLines = text.lines().map(String::strip).collect(Collectors.toSet());
+        int count = rest.size();
         while (!rest.isEmpty()) {
+            numbers.add(count - rest.size() + 1);
             var line = instruction(rest, escape);
             if (stages.isEmpty() && line.regionMatches(true, 0, "ARG", 0, 3)) {
                 for (var argument = ARGUMENT.matcher(line); argument.find(); ) {
@@ -140,6 +156,7 @@ public final class Dockerfile {
             for (var document = HERE_DOCUMENT.matcher(line); !line.startsWith("#") && document.find(); ) {
                 for (boolean open = allLines.contains(document.group(1)); open && !rest.isEmpty(); ) {
                     lines.add(rest.remove());
+                    numbers.add(0);
                     open = !lines.getLast().strip().equals(document.group(1));
                 }
             }

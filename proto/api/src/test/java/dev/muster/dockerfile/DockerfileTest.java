@@ -20,6 +20,10 @@ class DockerfileTest {
         COPY --chown=1 --from=nginx:1 /c /c
         """;
 
+    private static String withImages(Dockerfile file, Map<String, String> images) {
+        return new BuildahText(file, images, Map.of(), true).text();
+    }
+
     @Test
     void anotherEncodingIsNamedUnlessOnlyCommentsHaveIt() {
         var text = "# caf\u00e9\nFROM a\nENV A=\u00e9\n";
@@ -61,7 +65,7 @@ class DockerfileTest {
 
     @Test
     void replacesOnlyTheNamesOfImages() {
-        assertThat(new Dockerfile(STAGES, Map.of(), "").withImages(Map.of("go:1", "a", "tools", "b", "build", "c")))
+        assertThat(withImages(new Dockerfile(STAGES, Map.of(), ""), Map.of("go:1", "a", "tools", "b", "build", "c")))
                 .isEqualTo(STAGES.replace("$BASE", "a").replace("tools", "b"));
     }
 
@@ -70,7 +74,7 @@ class DockerfileTest {
         var file = new Dockerfile(
                 "# escape=`\r\nFROM `\r\n# why\r\n py AS py\nRUN python <<E\n from a import b\nE", Map.of(), "");
         assertThat(file.images()).containsExactly("py");
-        assertThat(file.withImages(Map.of("py", "x")))
+        assertThat(withImages(file, Map.of("py", "x")))
                 .isEqualTo("# escape=`\nFROM  x AS py\nRUN python <<E\n from a import b\nE\n");
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.build;
 
+import dev.muster.dockerfile.BuildahVersion;
 import dev.muster.host.Program;
 import dev.muster.worker.storage.WorkFailure;
 import java.io.IOException;
@@ -29,6 +30,12 @@ record Buildah(BuildCache cache, Path job, Runnable watch) {
         return program(List.of("inspect", "--type=image", imageId)).stream(_ -> {}, _ -> {}, watch)
                         .code()
                 == 0;
+    }
+
+    BuildahVersion version() throws IOException, InterruptedException {
+        var output = new StringBuilder();
+        run(List.of("--version"), output::append, _ -> {});
+        return BuildahVersion.parse(output.toString());
     }
 
     void run(String... arguments) throws IOException, InterruptedException {

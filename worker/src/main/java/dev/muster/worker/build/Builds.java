@@ -1,6 +1,7 @@
 package dev.muster.worker.build;
 
 import dev.muster.api.Architectures;
+import dev.muster.dockerfile.BuildahText;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.DurationText;
@@ -168,11 +169,16 @@ public final class Builds {
             throws IOException, InterruptedException {
         var job = buildah.job();
         var bases = new HashMap<String, String>();
+        var inherited = new HashMap<String, BuildahText.Base>();
         for (var image : dockerfile.images()) {
             var id = client.provide(image);
             dockerfile.platforms(image).forEach(platform -> images.checkPlatform(platform, List.of(id)));
             bases.put(image, addBase(id, client.registryAuth(image), buildah));
+            inherited.put(image, inheritance(id));
         }
+        var text = new BuildahText(dockerfile, bases, inherited, true);
+        var version = buildah.version();
+        text.warning(version).ifPresent(warning -> client.print("[Warning] " + warning + "\n"));
         var command = new ArrayList<>(List.of(
                 "build",
                 "--layers",
@@ -184,7 +190,8 @@ public final class Builds {
                 "--iidfile=" + job.resolve("id"),
                 "--ignorefile=" + job.resolve("ignore"),
                 "--target=" + order.target(),
-                "--file=" + Files.writeString(job.resolve("Dockerfile"), dockerfile.withImages(bases))));
+                "--build-context=" + BuildahText.EMPTY_CONTEXT + "=" + Files.createDirectory(job.resolve("empty")),
+                "--file=" + Files.writeString(job.resolve("Dockerfile"), text.text())));
         // Without these, RUN --mount finds only stages.
         bases.values().forEach(id -> command.add("--build-context=" + id + "=container-image://" + id));
         order.arguments().forEach((name, value) -> command.add("--build-arg=" + name + "=" + value));
@@ -199,15 +206,28 @@ public final class Builds {
         try {
             buildah.run(
                     command,
-                    text -> client.print(withNames(text, bases)),
-                    text -> client.print(RED + withNames(text, bases) + PLAIN));
+                    output -> client.print(withNames(output, bases)),
+                    output -> client.print(RED + withNames(output, bases) + PLAIN));
         } catch (WorkFailure e) {
-            var step = StepFailure.of(String.valueOf(e.getMessage()), dockerfile.withImages(bases));
-            throw step.isPresent() ? step.get() : e;
+            var step = StepFailure.of(String.valueOf(e.getMessage()), text.text());
+            if (step.isPresent()) {
+                throw step.get();
+            }
+            throw version.lack(dockerfile)
+                    .map(lack -> new WorkFailure(lack + ". Run `muster build` on a machine with a newer builder"))
+                    .orElse(e);
         }
         var built = Files.readString(job.resolve("id")).strip().replace("sha256:", "");
         buildah.run("push", "--quiet", "--disable-compression", built, "dir:image");
         return images.assembly().ofDirectory(job.resolve("image"), order.labels());
+    }
+
+    private BuildahText.Base inheritance(String id) {
+        var config = images.find(id).configuration().path("config");
+        return new BuildahText.Base(
+                config.path("Shell").isEmpty() ? "" : config.path("Shell").toString(),
+                config.path("User").asText(""),
+                !config.path("Volumes").isEmpty());
     }
 
     private static String withNames(String text, Map<String, String> bases) {

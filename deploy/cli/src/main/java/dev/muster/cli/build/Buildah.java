@@ -4,6 +4,8 @@ import dev.muster.api.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.share.ImageTool;
+import dev.muster.dockerfile.BuildahText;
+import dev.muster.dockerfile.BuildahVersion;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.dockerfile.IgnoreFile;
 import dev.muster.stack.convert.ImageBuild;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds with buildah, or with Podman, which contains it. Base images are found as Docker finds them. */
 final class Buildah implements Builder {
@@ -125,7 +128,7 @@ final class Buildah implements Builder {
                     bases.put(image, foreign ? reference.get().toString() : base(reference.get(), platform, pull));
                 }
             }
-            line.add("--file=" + workspace.write("Dockerfile", file.get().withImages(bases)));
+            addText(file.get(), bases, line);
             if (file.get().mountsFiles() && build.values("no-cache").isEmpty()) {
                 console.warn("WARNING: " + Dockerfile.NO_CACHE);
                 line.add("--no-cache");
@@ -149,6 +152,20 @@ final class Buildah implements Builder {
                         base);
             }
         }
+    }
+
+    private void addText(Dockerfile file, Map<String, String> bases, List<String> line) throws IOException {
+        // Elsewhere, Podman builds in a virtual machine, which gets only the main context.
+        var text = new BuildahText(
+                file, bases, Map.of(), System.getProperty("os.name").equals("Linux"));
+        line.add("--file=" + workspace.write("Dockerfile", text.text()));
+        if (text.needsEmptyContext()) {
+            line.add("--build-context=" + BuildahText.EMPTY_CONTEXT + "="
+                    + Files.createDirectory(workspace.file("empty")));
+        }
+        var version = BuildahVersion.parse(workspace.output(program, "--version"));
+        Stream.concat(text.warning(version).stream(), version.lack(file).stream())
+                .forEach(warning -> console.warn("WARNING: " + warning));
     }
 
     /**
