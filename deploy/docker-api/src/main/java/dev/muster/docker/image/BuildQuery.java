@@ -56,7 +56,8 @@ record BuildQuery(DockerRequest request) {
     private static final Set<String> UNSET = Set.of("", "0", "false", "null", "[]", "default");
 
     BuildOrder order() {
-        if (request.query("version").equals("2") || isSet("session")) {
+        // Without a session, a request for BuildKit has its context in the body, like any other.
+        if (isSet("session")) {
             throw new HttpFailure(501, "not supported: " + DockerBuilds.NO_BUILDKIT);
         }
         REFUSED.forEach((parameter, what) -> {

@@ -22,8 +22,9 @@ import java.util.Map;
 public record DockerBuilds(Builds builds, DockerTransfers transfers, InstantSource clock) {
     /** The advice for a client that asks for BuildKit. */
     public static final String NO_BUILDKIT =
-            "this daemon has no BuildKit, and buildx can start its own only if musterd runs with --allow-privileged."
-                    + " Set DOCKER_BUILDKIT=0 to build with this node's buildah, or use `muster build`";
+            "this daemon has no BuildKit. Run `DOCKER_BUILDKIT=0 docker build` to build with this node's buildah, or"
+                    + " use `muster build`. To let buildx start its own BuildKit, run musterd with --allow-privileged,"
+                    + " and build with --load: without it, the image does not reach the node";
 
     /** The id of the build cache, which is one entry. */
     public static final String CACHE_ID = "buildah";
@@ -41,8 +42,20 @@ public record DockerBuilds(Builds builds, DockerTransfers transfers, InstantSour
     }
 
     private void build(DockerRequest request, ProgressStream messages) throws IOException, InterruptedException {
-        var query = new BuildQuery(request);
-        var client = new Caller(query, transfers, request.isOn("q") ? ProgressStream.discarding() : messages);
+        var shown = request.isOn("q") ? ProgressStream.held() : messages;
+        try {
+            build(request, messages, new Caller(new BuildQuery(request), transfers, shown));
+        } catch (RuntimeException e) {
+            if (request.isOn("q")) {
+                shown.passTo(messages);
+            }
+            throw e;
+        }
+    }
+
+    private void build(DockerRequest request, ProgressStream messages, Caller client)
+            throws IOException, InterruptedException {
+        var query = client.query();
         var names = DockerTransfers.received(request, query::names);
         var id = DockerTransfers.received(request, () -> {
             var order = query.order();

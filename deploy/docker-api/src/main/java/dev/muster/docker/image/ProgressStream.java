@@ -32,17 +32,22 @@ final class ProgressStream {
 
     private boolean ended;
     private boolean skipping;
+    private boolean held;
 
     @Nullable
     private Exception failure;
 
     private ProgressStream() {}
 
-    /** For messages that nobody wants. */
-    static ProgressStream discarding() {
+    /** For messages that are wanted only after a failure. It keeps the last ones. */
+    static ProgressStream held() {
         var messages = new ProgressStream();
-        messages.ended = true;
+        messages.held = true;
         return messages;
+    }
+
+    synchronized void passTo(ProgressStream other) {
+        waiting.forEach(other::send);
     }
 
     /** A long operation. Its messages may come from any thread. */
@@ -156,6 +161,9 @@ final class ProgressStream {
     synchronized void send(ObjectNode message) {
         if (!ended) {
             waiting.add(message);
+            if (held && waiting.size() >= MAX_WAITING_OUTPUT) {
+                waiting.remove();
+            }
             notifyAll();
         }
     }
