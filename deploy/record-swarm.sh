@@ -4,7 +4,8 @@
 #   record-swarm.sh SOCKET IMAGE HOSTNAME,HOSTNAME,HOSTNAME [SCENARIO...]
 #   SOCKET    the socket of the only manager of a Docker Swarm with these three nodes and no services
 #   IMAGE     an image with busybox that each node can pull
-#   SCENARIO  a scenario's name without .txt, or api/NAME for a conversation with the API (default: all)
+#   SCENARIO  a scenario's name without .txt, api/NAME for a conversation with the API, or engine for the containers and
+#             Dockerfiles, which need only one node, and buildx (default: all)
 set -euo pipefail
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(dirname "$deploy")

@@ -52,7 +52,7 @@ plan_newest() {
     echo "units newest.trixie with_programs trixie junit worker kernel $programs|.*[.]CrunRealTest"
     echo "units newest.sid with_programs sid junit worker kernel $programs|.*[.]RuncRealTest"
     echo "units newest.lego with_programs sid junit manager/core kernel manager[.]route[.]certificates[.].*"
-    for classes in 'migration[.].*' 'storage[.](Copies|Storage)' 'routes[.].*' 'clients[.](Containers|DockerImages)'; do
+    for classes in 'migration[.].*' 'storage[.](Copies|Storage)' 'routes[.].*' 'clients[.](Containers|DockerImages)' 'differential[.]EngineDifferential'; do
         echo "clusters newest.${classes%%[*} with_programs sid on_cluster cluster ${classes}IT"
     done
 }

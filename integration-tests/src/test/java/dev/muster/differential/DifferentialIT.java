@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * Checks that Muster's tasks go through the same states as Docker Swarm's, and that its API gives the same answers,
  * except for the documented differences.
  */
-@OnCluster(managers = 1, workers = 2)
+@OnCluster(managers = 1, workers = 2, daemons = "--oci-runtime crun")
 @Tag("group.containers")
 class DifferentialIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -67,6 +67,10 @@ class DifferentialIT {
     @Test
     @Order(2)
     void tasksGoThroughWhatSwarmsGoThrough() throws InterruptedException {
+        compareTasks();
+    }
+
+    void compareTasks() throws InterruptedException {
         assertThat(differences(scenarios(scenario -> !scenario.alone()), AT_ONCE))
                 .isEmpty();
     }

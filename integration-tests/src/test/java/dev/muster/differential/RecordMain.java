@@ -7,7 +7,9 @@ import dev.muster.differential.Scenario.Command;
 import dev.muster.differential.Scenario.Look;
 import dev.muster.differential.Scenario.Remark;
 import dev.muster.differential.Scenario.Step;
+import dev.muster.host.FileTrees;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -63,6 +65,24 @@ final class RecordMain {
             if (scenario.alone()) {
                 record(scenario, swarm);
             }
+        }
+        if (names.isEmpty() || names.contains("engine")) {
+            recordEngine(Path.of(args[0], "engine").toAbsolutePath(), socket, swarm.image());
+        }
+    }
+
+    private static void recordEngine(Path folder, Path socket, String image) throws IOException {
+        var variables = "export DOCKER_BUILDKIT=1 DOCKER_HOST=unix://" + socket + "\n";
+        var work = Files.createTempDirectory("engine");
+        try {
+            var engine = new EngineCases.Engine(
+                    script -> Run.command(BOUND, List.of("sh", "-c", variables + script)), folder, work, image);
+            for (var name : List.of("containers.txt", "dockerfiles.txt")) {
+                EngineCases.read(folder.resolve(name)).record(engine);
+                System.err.println("recorded: " + name);
+            }
+        } finally {
+            FileTrees.delete(work);
         }
     }
 
