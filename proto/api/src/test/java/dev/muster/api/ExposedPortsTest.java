@@ -13,7 +13,7 @@ class ExposedPortsTest {
     }
 
     @Test
-    void whatIsNotAPortStays() {
+    void otherTextStays() {
         var odd = List.of("9-8/tcp", "0", "1-65536", "80/quic", "");
         assertThat(ExposedPorts.each(odd)).isEqualTo(odd);
     }

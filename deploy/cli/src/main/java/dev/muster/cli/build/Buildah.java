@@ -69,7 +69,10 @@ final class Buildah implements Builder {
         if (node.isLocal()
                 && console.variable("BUILDAH_RUNTIME").isEmpty()
                 && !node.self().getOciRuntime().isEmpty()) {
-            line.add("--runtime=" + node.self().getOciRuntime());
+            // crun 1.8 sets no HOME for a user that has only a number.
+            boolean runc = node.self().getOciRuntime().equals("crun")
+                    && ImageTool.find(console, "runc").isPresent();
+            line.add("--runtime=" + (runc ? "runc" : node.self().getOciRuntime()));
         }
         // Where buildah itself runs in a container, it may lack these capabilities.
         if (!console.variable("BUILDAH_ISOLATION").equals("chroot")) {

@@ -1,14 +1,19 @@
 package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Reason;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerRuntimeContract;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ExecCommand;
+import dev.muster.worker.runtime.ExecPlan;
+import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RunningCommand;
+import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -59,6 +64,25 @@ interface CommandContract {
             assertThat(command.output().readAllBytes()).asString().isEqualTo("it\r\n44 111\r\ngot it\r\n");
             assertThat(command.await(ContainerRuntimeContract.TIMEOUT)).contains(7);
         }
+    }
+
+    @Test
+    default void aUserThatTheImageDoesNotKnowHasTheRootAsItsHome() throws InterruptedException {
+        String id = started(ContainerSpec.newBuilder().setUser("1234").build());
+        assertThat(output(id, "echo $HOME; tr '\\0' '\\n' </proc/1/environ | grep HOME"))
+                .isEqualTo("/\nHOME=/");
+        var asApp = new ExecPlan(shell("echo $HOME", Optional.empty()), ContainerRuntimeContract.TIMEOUT, 100);
+        assertThat(runtime().exec(id, asApp)).isEqualTo(new ExecResult.Ended(0, "/home/app\n"));
+    }
+
+    @Test
+    default void namesACommandThatIsNotExecutable() {
+        assertThatThrownBy(() -> started(
+                        ContainerSpec.newBuilder().addCommand("/etc/passwd").build()))
+                .isInstanceOfSatisfying(
+                        RuntimeFailure.class,
+                        failure -> assertThat(failure.reason().getCode()).isEqualTo(Reason.Code.COMMAND_NOT_EXECUTABLE))
+                .hasMessageContaining("exec: \"/etc/passwd\": permission denied");
     }
 
     @Test

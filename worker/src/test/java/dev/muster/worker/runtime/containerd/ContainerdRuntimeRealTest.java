@@ -1,13 +1,11 @@
 package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
 import dev.muster.api.Privileges;
-import dev.muster.api.Reason;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Ulimit;
 import dev.muster.worker.image.PullProgress;
@@ -187,35 +185,6 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         assertThat(output(root, "grep -e CapEff -e CapBnd /proc/self/status"))
                 .isEqualTo("CapEff:\t00000000a80425fb\nCapBnd:\t00000000a80425fb");
         assertThat(output(root, "grep 'open files' /proc/1/limits")).containsPattern("files +1024 ");
-    }
-
-    @Test
-    void aUserThatTheImageDoesNotKnowHasTheRootAsItsHome() throws InterruptedException {
-        String id = started(ContainerSpec.newBuilder().setUser("1234").build());
-        assertThat(output(id, "echo $HOME; tr '\\0' '\\n' </proc/1/environ | grep HOME"))
-                .isEqualTo("/\nHOME=/");
-        var asApp = new ExecCommand(
-                List.of("sh", "-c", "echo $HOME"),
-                List.of(),
-                Optional.of("app"),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
-        assertThat(runtime.exec(id, new ExecPlan(asApp, TIMEOUT, 100)))
-                .isEqualTo(new ExecResult.Ended(0, "/home/app\n"));
-    }
-
-    @Test
-    void namesACommandThatIsNotExecutable() {
-        var plan = plan(
-                ContainerSpec.newBuilder().addCommand("/etc/passwd").build(),
-                ResourceRequirements.getDefaultInstance(),
-                List.of());
-        assertThatThrownBy(() -> runtime.create(plan))
-                .isInstanceOfSatisfying(
-                        RuntimeFailure.class,
-                        failure -> assertThat(failure.reason().getCode()).isEqualTo(Reason.Code.COMMAND_NOT_EXECUTABLE))
-                .hasMessageContaining("exec: \"/etc/passwd\": permission denied");
     }
 
     @Test
