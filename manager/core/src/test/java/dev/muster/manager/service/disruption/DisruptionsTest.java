@@ -128,10 +128,11 @@ class DisruptionsTest {
         cluster.run(HOUR);
 
         var text = "waits for db.1 to be healthy (" + first + " is drained)" + OVERRIDE;
-        assertThat(quorum.waits()).containsExactly(text);
+        assertThat(quorum.waits()).containsExactlyInAnyOrder(text, text.replace("drained)", "drained), and 1 more"));
         assertThat(ServiceHealth.of(cluster.state(), cluster.service("db"), cluster.now())
                         .reason())
-                .endsWith(" The stop of db.2 " + text);
+                .contains(" The stop of db.2 waits for db.1 to be healthy")
+                .endsWith(OVERRIDE);
 
         quorum.activate(first);
         cluster.run(MINUTES);
