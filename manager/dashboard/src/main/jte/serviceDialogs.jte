@@ -72,6 +72,16 @@
     fields = view.fields(),
     content = @`<p>Tasks are replaced on nodes that have fewer, by the update policy of the service.</p>`)
 @endif
+@if(view.automation().maySpread())
+  @template.dialog(
+    id = "spread",
+    path = "/do/spread",
+    title = "Spread the members of " + name + " with their volumes?",
+    command = "muster service rebalance --move-volumes " + name,
+    button = "Move volumes",
+    fields = view.fields(),
+    content = @`<p>Volumes are copied to nodes that have fewer members. Each member that moves then stops for its last changes, within the update parallelism.</p>`)
+@endif
 @if(view.update().isPresent() && view.update().get().paused())
   @template.dialog(
     id = "resume",

@@ -25,7 +25,7 @@ class DashboardRolesTest {
         responder run-job rebalance plan-restart plan-rollback dismiss
         responder plan-scale plan-restart-services plan-stop-services plan-start-services
         deployer image plan-change change promote-service
-        operator plan-service create-service reveal remove-service remove-services plan-remove-services
+        operator plan-service create-service reveal spread remove-service remove-services plan-remove-services
 
         operator POST:/terminal/{task} GET:/terminal/{task}
 

@@ -17,8 +17,10 @@ import dev.muster.api.Replicas;
 import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.SpreadVolumesRequest;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
+import dev.muster.api.StorageCalls;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.label.AutoscaleSpec;
@@ -33,6 +35,7 @@ import dev.muster.manager.dashboard.page.JtevalueGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.dashboard.view.service.UpdateView;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
@@ -57,6 +60,7 @@ record ServiceActions(Calls calls) {
                 .add("promote-service", ReleaseCalls.promoteService().rule(), ServiceActions::promote)
                 .add("run-job", ReleaseCalls.runJob().rule(), ServiceActions::run)
                 .add("rebalance", ReleaseCalls.rebalanceService().rule(), ServiceActions::rebalance)
+                .add("spread", StorageCalls.spreadVolumes().rule(), ServiceActions::spread)
                 .add("reveal", Rule.of(UserRole.OPERATOR, "Reveal", ObjectType.SERVICE), ServiceActions::reveal)
                 .add("remove-service", ControlCalls.removeService().rule(), ServiceActions::remove);
     }
@@ -198,6 +202,15 @@ record ServiceActions(Calls calls) {
         Service service =
                 calls.call(ReleaseCalls.rebalanceService(), request.build()).getService();
         return new Done(name(service) + " is being rebalanced.");
+    }
+
+    private Done spread(Form form) {
+        var request = SpreadVolumesRequest.newBuilder().setId(form.text("id"));
+        int moves = calls.call(StorageCalls.spreadVolumes(), request.build()).getOperationsCount();
+        return new Done(
+                moves == 0
+                        ? "The members are spread evenly already."
+                        : Words.count(moves, "member is", "members are") + " moving.");
     }
 
     /** Reveals the value of one environment variable, but only after the audit log has recorded the user. */

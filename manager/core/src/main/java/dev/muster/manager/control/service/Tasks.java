@@ -24,7 +24,6 @@ import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.service.placement.ReplaceRule;
-import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.time.Duration;
@@ -133,10 +132,8 @@ public final class Tasks {
             var service = Lookup.service(state, request.getId());
             boolean open = RebalanceRule.isOpen(service);
             RebalanceRule.refusal(state, service).filter(_ -> !open).ifPresent(reason -> {
-                boolean movable = Members.areIn(service)
-                        && HomeVolumes.hasLocal(service.getSpec().getTask());
                 throw ControlFailure.precondition("service " + Names.of(service) + " cannot be rebalanced: " + reason
-                        + (movable
+                        + (Members.haveLocalVolumes(service)
                                 ? ". To move them with their data: muster service rebalance --move-volumes "
                                         + Names.of(service)
                                 : ""));

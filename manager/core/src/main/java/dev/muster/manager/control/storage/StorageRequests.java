@@ -65,7 +65,7 @@ record StorageRequests(NewOperations begun) {
     void spread(SpreadVolumesRequest request) {
         var service = Lookup.service(begun.state, request.getId());
         var refusal = "service " + Names.of(service) + " cannot be rebalanced: ";
-        if (!Members.areIn(service) || !HomeVolumes.hasLocal(service.getSpec().getTask())) {
+        if (!Members.haveLocalVolumes(service)) {
             throw ControlFailure.precondition(refusal
                     + "--move-volumes needs several replicas, each with a local volume that is named after its slot");
         }

@@ -9,7 +9,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.service.disruption.Members;
-import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Comparator;
@@ -47,7 +46,7 @@ final class SpreadHealth {
         return Problems.of(Topic.SPREAD, service.getId(), Mark.WARN, Timestamps.of(since), name, text)
                 .setWhy("If that host fails or is drained, the others are no majority.")
                 .setFix(
-                        HomeVolumes.hasLocal(service.getSpec().getTask())
+                        Members.haveLocalVolumes(service)
                                 ? "Spread them: muster service rebalance --move-volumes " + name
                                 : "If their data is on shared storage, spread them: muster service rebalance " + name)
                 .build();

@@ -8,6 +8,7 @@ import dev.muster.api.TaskTimes;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;
+import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
@@ -25,6 +26,11 @@ public final class Members {
     public static boolean areIn(Service service) {
         var spec = service.getSpec();
         return Replicas.isReplicated(spec) && Replicas.of(spec) > 1 && ReplicaIdentity.hasOwnData(spec.getTask());
+    }
+
+    /** Whether they move only together with their volumes. */
+    public static boolean haveLocalVolumes(Service service) {
+        return areIn(service) && HomeVolumes.hasLocal(service.getSpec().getTask());
     }
 
     /** The last placed task of each slot, by node id. A member that waits so counts where its data is. */

@@ -60,8 +60,9 @@ record Outage(Task task, Kind kind, Instant until) {
      */
     record Patience(boolean members, Duration delay, Instant placedBy) {
         static Patience of(ClusterState state, Service service, Duration delay) {
-            var placedBy = state.taskQueries().placelessTasks().stream()
-                    .filter(task -> task.getServiceId().equals(service.getId()))
+            var placedBy = state.taskQueries()
+                    .inSlots(service.getId())
+                    .filter(task -> TaskStates.active(task) && isPlaceless(task))
                     .map(task -> TaskTimes.created(task).plus(TIMEOUT_FOR_SCHEDULER))
                     .min(Comparator.naturalOrder());
             return new Patience(Members.areIn(service), delay, placedBy.orElse(Instant.MIN));
@@ -132,12 +133,16 @@ record Outage(Task task, Kind kind, Instant until) {
         if (TaskStates.stopRequested(task) || (!planned && task.getRestarts().getInARow() >= MAX_FAILURES)) {
             return Instant.MIN;
         }
-        if (!TaskStates.reached(task, TaskState.TASK_ASSIGNED)
-                && !task.getStatus().getErr().isEmpty()) {
+        if (isPlaceless(task)) {
             return task.getResumes() ? patience.placedBy : Instant.MIN;
         }
         return Collections.max(List.of(changedAt(task), changedAt(earlier.orElse(task))))
                 .plus(TIMEOUT);
+    }
+
+    private static boolean isPlaceless(Task task) {
+        return !TaskStates.reached(task, TaskState.TASK_ASSIGNED)
+                && !task.getStatus().getErr().isEmpty();
     }
 
     private static Instant changedAt(Task task) {

@@ -18,6 +18,7 @@ import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.FollowedStacks;
@@ -51,7 +52,11 @@ record Fixes(PageModel model, HealthProblem problem) {
             case MANAGERS -> List.of(managers());
             case NETWORK -> List.of(Fix.link("See the nodes", "/nodes"));
             case SERVICE -> service(model.state().service(id).orElseThrow());
-            case SPREAD -> List.of(Fix.link("See the service", Problem.link(problem)));
+            case SPREAD ->
+                List.of(
+                        Members.haveLocalVolumes(model.state().service(id).orElseThrow())
+                                ? new Fix("Rebalance…", Problem.link(problem), "spread", UserRole.OPERATOR)
+                                : Fix.link("See the service", Problem.link(problem)));
             case ADDRESS -> List.of(Fix.link("See the address", Problem.link(problem)));
             case ROUTE -> route();
             case DEPLOY -> deploy(id);

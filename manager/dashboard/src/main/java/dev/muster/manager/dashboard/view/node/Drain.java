@@ -1,15 +1,18 @@
 package dev.muster.manager.dashboard.view.node;
 
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.manager.text.Words;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +33,14 @@ public record Drain(String title, String summary, List<Effect> effects, String b
     /** The effect on the tasks of one service. */
     public record Effect(Mark mark, String service, long tasks, String what) {}
 
-    public static Drain of(ClusterState state, Node node) {
+    public static Drain of(ClusterState state, Node node, Instant now) {
         Map<String, Long> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .collect(Collectors.groupingBy(Task::getServiceId, TreeMap::new, Collectors.counting()));
         List<Effect> effects = tasks.entrySet().stream()
                 .flatMap(entry -> state.service(entry.getKey()).stream()
-                        .map(service -> effect(state, node, service, entry.getValue())))
+                        .map(service -> held(state, node, service, now)
+                                .orElseGet(() -> effect(state, node, service, entry.getValue()))))
                 .sorted(Comparator.comparing(Effect::mark, Comparator.comparing(mark -> mark != Mark.BAD))
                         .thenComparing(Effect::service))
                 .toList();
@@ -52,9 +56,12 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                                 ? ""
                                 : " " + Words.list(stuck.stream().limit(3).toList())
                                         + (stuck.size() == 1 ? " has" : " have") + " nowhere to go."),
-                all == 0
+                effects.isEmpty()
                         ? "No task runs there. New ones go elsewhere."
-                        : Words.count(all, "task stops", "tasks stop") + " on " + name + ": " + kinds(effects) + ".",
+                        : all == 0
+                                ? "No task stops on " + name + " yet."
+                                : Words.count(all, "task stops", "tasks stop") + " on " + name + ": " + kinds(effects)
+                                        + ".",
                 effects,
                 stuck.isEmpty()
                         ? "Drain"
@@ -89,6 +96,21 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                 .filter(task -> TaskStates.active(task) && task.getServiceId().equals(service.getId()))
                 .flatMap(task -> Fit.tyingVolume(state, service, task).stream())
                 .findFirst();
+    }
+
+    /** A member that the limit on planned stops keeps running. */
+    private static Optional<Effect> held(ClusterState state, Node leaving, Service service, Instant now) {
+        var tasks = state.tasksByNode(leaving.getId()).values().stream()
+                .filter(task -> TaskStates.runs(task) && task.getServiceId().equals(service.getId()))
+                .toList();
+        return new Disruptions(state, now)
+                .obstacle(tasks)
+                .filter(Disruptions.Wait::unlimited)
+                .map(wait -> new Effect(
+                        Mark.WARN,
+                        Names.of(service),
+                        tasks.size(),
+                        "keeps running, and " + wait.reason().text()));
     }
 
     private static Effect effect(ClusterState state, Node leaving, Service service, long there) {

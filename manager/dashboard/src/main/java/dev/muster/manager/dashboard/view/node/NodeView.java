@@ -152,7 +152,7 @@ public record NodeView(
                 Nodes.reference(state, node),
                 node.getId(),
                 actions,
-                Drain.of(state, node),
+                Drain.of(state, node, model.now()),
                 LeavingNode.warnings(state, node),
                 model.problems(problem -> node.getId()
                         .equals(OF_HOST.contains(problem.getTopic()) ? problem.getId() : problem.getLostNode())),

@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.node.usage.ServiceLoad;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
@@ -27,9 +28,15 @@ import java.util.stream.Stream;
  *
  * @param undone the warning that a commit undoes changes; empty if its stack follows no repository
  * @param mayRebalance whether a user can begin a rebalancing now
+ * @param maySpread whether its members can move with their volumes instead
  */
 public record Automation(
-        List<Facts.Fact> facts, boolean autoscaled, boolean scheduled, String undone, boolean mayRebalance) {
+        List<Facts.Fact> facts,
+        boolean autoscaled,
+        boolean scheduled,
+        String undone,
+        boolean mayRebalance,
+        boolean maySpread) {
     static Automation of(PageModel model, Service service) {
         var spec = service.getSpec();
         var range = AutoscaleSpec.LABEL.of(spec);
@@ -58,7 +65,8 @@ public record Automation(
                 Replicas.slots(spec) > 1
                         && model.state().nodes().size() > 1
                         && !RebalanceRule.isOpen(service)
-                        && RebalanceRule.refusal(model.state(), service).isEmpty());
+                        && RebalanceRule.refusal(model.state(), service).isEmpty(),
+                model.state().nodes().size() > 1 && Members.haveLocalVolumes(service));
     }
 
     private static String range(AutoscaleSpec range) {

@@ -125,6 +125,9 @@ public record ServiceMenu(Item main, List<List<Item>> groups) {
         if (automation.mayRebalance()) {
             items.add(Item.dialog("rebalance", "Rebalance…"));
         }
+        if (automation.maySpread()) {
+            items.add(new Item("spread", "Rebalance…", UserRole.OPERATOR, Opens.DIALOG, "", ""));
+        }
         return items;
     }
 

@@ -15,8 +15,9 @@ class FailoverTest {
     @MethodSource("dev.muster.manager.simulation.CrowdedCluster#seeds")
     void aDrainWarnsExactlyIfATaskWillFindNoNode(long seed) {
         var cluster = CrowdedCluster.of(seed, spec -> spec).simulation;
-        boolean warns = Drain.of(cluster.state(), cluster.state().node("node1").orElseThrow()).effects().stream()
-                .anyMatch(effect -> effect.service().equals("db") && effect.mark() == Mark.BAD);
+        boolean warns =
+                Drain.of(cluster.state(), cluster.state().node("node1").orElseThrow(), cluster.now()).effects().stream()
+                        .anyMatch(effect -> effect.service().equals("db") && effect.mark() == Mark.BAD);
 
         cluster.availability("node1", Availability.AVAILABILITY_DRAIN);
         cluster.run(Duration.ofMinutes(1));

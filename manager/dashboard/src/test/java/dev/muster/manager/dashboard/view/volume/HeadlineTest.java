@@ -12,6 +12,7 @@ import dev.muster.api.Reachability;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
@@ -238,14 +239,25 @@ class HeadlineTest {
             return node;
         });
         assertThat(overview().summary().more()).endsWith("If " + home + " fails, web stops: its volume is there.");
-        assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
+        assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow(), cluster.now())
                         .button())
                 .isEqualTo("Drain and stop web");
-        assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
+        assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow(), cluster.now())
                         .hasVolumes())
                 .isTrue();
         cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(MINUTE);
+        var other = cluster.tasks("web").stream()
+                .filter(TaskStates::runs)
+                .findFirst()
+                .orElseThrow()
+                .getNodeId();
+        assertThat(Drain.of(cluster.state(), cluster.state().node(other).orElseThrow(), cluster.now())
+                        .effects())
+                .singleElement()
+                .extracting(Drain.Effect::what)
+                .asString()
+                .startsWith("keeps running, and waits for web.2 to be healthy");
         assertThat(overview().taskGrid().orElseThrow().columns().getLast().gone())
                 .endsWith("1 task has not moved");
     }
