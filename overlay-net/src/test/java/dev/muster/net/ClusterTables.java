@@ -81,6 +81,17 @@ public final class ClusterTables {
         return this;
     }
 
+    /** The task is kept although its node is down. */
+    ClusterTables awaitingNode(String network, String task) {
+        endpoints.computeIfPresent(
+                network + "/" + task,
+                (_, endpoint) -> endpoint.toBuilder()
+                        .setLastResort(true)
+                        .setNodeDown(true)
+                        .build());
+        return this;
+    }
+
     /** Makes a task a serving canary with a share, in all its networks. */
     ClusterTables canary(String task, int percent) {
         var canary = CanaryEndpoint.newBuilder().setServing(true).setTrafficPercent(percent);

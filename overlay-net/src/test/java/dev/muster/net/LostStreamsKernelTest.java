@@ -76,6 +76,17 @@ final class LostStreamsKernelTest {
     }
 
     @Test
+    void thoseToAKeptTaskOfADownNodeAreResetOnlyIfItsHostIsSilent() {
+        NETWORKS.forEach(network -> cluster.tables.awaitingNode(network, "web2"));
+        programA();
+        assertThat(toB).map(Traffic.Call::ask).allMatch(answer -> answer.startsWith("web2"));
+
+        cluster.silence("b", "a");
+        programA();
+        assertOnlyThoseToBAreReset();
+    }
+
+    @Test
     void theyOutlastASilenceOfTheHost() {
         cluster.silence("b", "a");
         programA();

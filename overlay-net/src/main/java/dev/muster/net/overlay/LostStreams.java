@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Ends the balanced TCP connections to a network's tasks that are gone: those that have ended, that are fenced, or that
- * managers have given up on a host that does not answer either. The overlay calls this class under its lock.
+ * managers have given up or have lost contact with, on a host that does not answer either. The overlay calls this class under its lock.
  */
 final class LostStreams {
     /** The addresses of the tasks that may have connections, by task id. */
@@ -27,7 +27,8 @@ final class LostStreams {
     /** @param translating the namespace whose rules balance the connections; they must be in force for these tables */
     void follow(NetworkTables tables, Set<String> silentHosts, NetworkNamespace translating) {
         var lost = tables.endpoints().values().stream()
-                .filter(task -> task.getFenced() || (!runs(task) && silentHosts.contains(task.getUnderlayAddress())))
+                .filter(task -> task.getFenced()
+                        || ((task.getNodeDown() || !runs(task)) && silentHosts.contains(task.getUnderlayAddress())))
                 .collect(Collectors.toMap(NetworkEndpoint::getTaskId, ServicePlan::address));
         var next = tables.endpoints().values().stream()
                 .filter(task -> !lost.containsKey(task.getTaskId()))
