@@ -3,6 +3,7 @@ package dev.muster.manager.service.disruption;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reachability;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -19,8 +20,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A slot on which the service cannot count. Pure.
@@ -41,11 +44,16 @@ record Outage(Task task, Kind kind, Instant until) {
     /** A task that keeps crashing also runs for a moment each time. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(5);
 
+    /** A node is ready as soon as it has connected, and reports its tasks afterwards. */
+    private static final Duration REPORTED_WITHIN = Duration.ofSeconds(15);
+
     enum Kind {
         /** The managers have stopped its task, or have decided to. */
         PLANNED,
-        /** Its task has failed, is unhealthy or unheard, or has never run. */
+        /** Its task has failed, is unhealthy, or has never run. */
         UNPLANNED,
+        /** Its member has served, but its node may have lost it. */
+        UNHEARD,
         /** Its new task is healthy, but not yet for the delay. */
         SETTLING,
         /** Its member still serves, but has the first turn to stop. */
@@ -56,16 +64,34 @@ record Outage(Task task, Kind kind, Instant until) {
      * How long the outages of one service count.
      *
      * @param members whether a slot counts for as long as it is down
+     * @param silent the addresses of the hosts that most hosts of the other members do not reach. They notice that long
+     *     before a node is down
      * @param placedBy when the wait for nodes ends. It is the same for all slots, since one task fits where another does
      */
-    record Patience(boolean members, Duration delay, Instant placedBy) {
+    record Patience(boolean members, Duration delay, Set<String> silent, Instant placedBy) {
         static Patience of(ClusterState state, Service service, Duration delay) {
             var placedBy = state.taskQueries()
                     .inSlots(service.getId())
                     .filter(task -> TaskStates.active(task) && isPlaceless(task))
                     .map(task -> TaskTimes.created(task).plus(TIMEOUT_FOR_SCHEDULER))
                     .min(Comparator.naturalOrder());
-            return new Patience(Members.areIn(service), delay, placedBy.orElse(Instant.MIN));
+            boolean members = Members.areIn(service);
+            return new Patience(
+                    members, delay, members ? silent(state, service) : Set.of(), placedBy.orElse(Instant.MIN));
+        }
+
+        private static Set<String> silent(ClusterState state, Service service) {
+            var hosts = Members.byNode(state, service).keySet().stream()
+                    .flatMap(id -> state.node(id).stream())
+                    .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)
+                    .toList();
+            var reports = new HashMap<String, Integer>();
+            hosts.forEach(node -> node.getDescription()
+                    .getNetwork()
+                    .getSilentHostsList()
+                    .forEach(address -> reports.merge(address, 1, Integer::sum)));
+            reports.values().removeIf(count -> count <= (hosts.size() - 1) / 2);
+            return reports.keySet();
         }
     }
 
@@ -102,8 +128,8 @@ record Outage(Task task, Kind kind, Instant until) {
             boolean planned = !crashed && (isTaken(state, task) || (earlier.isPresent() && !TaskStates.up(task)));
             var until = patience.members ? Instant.MAX : deadline(task, earlier, planned, patience);
             outage = new Outage(task, planned ? Kind.PLANNED : Kind.UNPLANNED, until);
-        } else if (patience.members && !isHeard(state, task)) {
-            outage = new Outage(task, Kind.UNPLANNED, Instant.MAX);
+        } else if (patience.members && doubtedUntil(state, task, patience).isAfter(now)) {
+            outage = new Outage(task, Kind.UNHEARD, doubtedUntil(state, task, patience));
         } else {
             outage = new Outage(task, Kind.SETTLING, settledAt(task, crashed, patience));
         }
@@ -114,8 +140,15 @@ record Outage(Task task, Kind kind, Instant until) {
         return TaskStates.failed(task) || task.getStatus().getState() == TaskState.TASK_COMPLETE;
     }
 
-    private static boolean isHeard(ClusterState state, Task task) {
-        return state.node(task.getNodeId()).orElseThrow().getStatus().getState() == NodeState.NODE_READY;
+    /** The last report of a task says nothing while its node may be lost, nor before a node that has returned has reported. */
+    private static Instant doubtedUntil(ClusterState state, Task task, Patience patience) {
+        var node = state.node(task.getNodeId()).orElseThrow();
+        if (node.getStatus().getState() != NodeState.NODE_READY
+                || node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE
+                || patience.silent.contains(node.getStatus().getAddress())) {
+            return Instant.MAX;
+        }
+        return Timestamps.instant(node.getStatus().getSince()).plus(REPORTED_WITHIN);
     }
 
     private static Instant settledAt(Task task, boolean crashed, Patience patience) {
@@ -154,6 +187,10 @@ record Outage(Task task, Kind kind, Instant until) {
         var name = SlotNames.of(state, task);
         if (kind == Kind.SETTLING) {
             return name + " to stay healthy for the update delay";
+        }
+        if (kind == Kind.UNHEARD) {
+            return name + " to be confirmed as healthy (" + NodeName.of(state, task.getNodeId())
+                    + (until.equals(Instant.MAX) ? " does not respond)" : " has just connected)");
         }
         if (kind == Kind.NEXT) {
             return name + " to leave " + NodeName.of(state, task.getNodeId()) + ", which was drained first";

@@ -157,6 +157,53 @@ class DisruptionsTest {
     }
 
     @Test
+    void aNodeThatReturnsMustFirstReportItsMember() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        var lost = quorum.serving("db").getLast();
+        cluster.nodeState(lost.getNodeId(), NodeState.NODE_DOWN);
+        quorum.drain(quorum.node("db", 1));
+        cluster.run(MINUTES);
+
+        cluster.nodeState(lost.getNodeId(), NodeState.NODE_READY);
+        cluster.run(Duration.ofSeconds(3));
+        assertThat(quorum.waits()).singleElement().asString().contains("has just connected");
+        cluster.crash(lost);
+        cluster.run(MINUTES);
+
+        assertThat(quorum.slots("db")).containsExactlyInAnyOrder(2L, 3L);
+    }
+
+    @Test
+    void aMemberWhoseHostIsSilentCountsBeforeItsNodeIsDown() {
+        storage.deploy(Quorum.members("db", 3));
+        cluster.node(
+                quorum.node("db", 3),
+                node -> node.setStatus(node.getStatus().toBuilder().setAddress("192.0.2.3")));
+        reportSilent(List.of("192.0.2.3"), 1, 2);
+
+        quorum.drain(quorum.node("db", 1));
+        cluster.run(MINUTES);
+        assertThat(quorum.waits()).singleElement().asString().contains("db.3 ", "does not respond");
+
+        reportSilent(List.of(), 2);
+        cluster.run(MINUTES);
+        assertThat(quorum.slots("db")).containsExactlyInAnyOrder(2L, 3L);
+    }
+
+    private void reportSilent(List<String> addresses, long... slots) {
+        for (long slot : slots) {
+            cluster.node(quorum.node("db", slot), node -> {
+                node.getDescriptionBuilder()
+                        .getNetworkBuilder()
+                        .clearSilentHosts()
+                        .addAllSilentHosts(addresses);
+                return node;
+            });
+        }
+    }
+
+    @Test
     void parallelismZeroEndsTheWait() {
         storage.deploy(Quorum.members("db", 3));
         quorum.drain(quorum.node("db", 3));
