@@ -95,11 +95,11 @@ class DockerImagesIT {
                         + ") | basenc --base64url -w0)\" http://d/distribution/" + OWN + "/json";
         var pushed = type(ask);
         assertThat(pushed).contains("\"digest\"");
-        type("tar -c -T /dev/null | docker import - " + OWN);
+        var other = type("tar -C /etc -c passwd | docker import - " + OWN);
         assertThat(type(ask)).contains("the registry has another image");
         type("docker tag busybox " + OWN);
         assertThat(type(ask)).isEqualTo(pushed);
-        type("docker push " + OWN);
+        type("docker push " + OWN + " && docker rmi " + other);
     }
 
     @Test

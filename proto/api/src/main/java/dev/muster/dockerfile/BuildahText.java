@@ -50,6 +50,7 @@ public final class BuildahText {
         private String shell;
         private String user;
         private boolean hasVolumes;
+        private boolean hasUsers = true;
         private final Set<String> arguments = new LinkedHashSet<>();
 
         Stage(Base base) {
@@ -82,10 +83,12 @@ public final class BuildahText {
         lines.add(line.text());
         if (from.stage() < 0) {
             stages.add(new Stage(bases.getOrDefault(from.name(), Base.UNKNOWN)));
+            stages.getLast().hasUsers = !from.name().equals("scratch");
             return;
         }
         var parent = stages.get(from.stage());
         stages.add(new Stage(new Base(parent.shell, parent.user, parent.hasVolumes)));
+        stages.getLast().hasUsers = parent.hasUsers;
         // buildah 1.28 forgets the arguments of the parent.
         stages.getLast().arguments.addAll(parent.arguments);
         parent.arguments.forEach(argument -> lines.add("ARG " + argument));
@@ -100,8 +103,11 @@ public final class BuildahText {
             case "SHELL" -> stage.shell = LIST.matcher(value).matches() ? value : "";
             case "USER" -> stage.user = value.replaceAll("[\"']", "");
             case "ARG", "ENV" -> define(instruction, value, stage);
-            // It only helps BuildKit's cache, and buildah before 1.41 refuses it.
-            case "COPY", "ADD" -> text = LINK.matcher(text).replaceFirst("$1");
+            case "COPY", "ADD" -> {
+                // It only helps BuildKit's cache, and buildah before 1.41 refuses it.
+                text = LINK.matcher(text).replaceFirst("$1");
+                stage.hasUsers |= value.contains("passwd");
+            }
             case "CMD", "ENTRYPOINT" -> {
                 if (!stage.shell.isEmpty() && !LIST.matcher(value).matches()) {
                     text = instruction + " " + stage.shell.substring(0, stage.shell.length() - 1) + ", " + quoted(value)
@@ -109,8 +115,10 @@ public final class BuildahText {
                 }
             }
             case "WORKDIR" -> {
-                // COPY gives the directories that it creates to the user, and leaves the others as they are.
-                if (takesContexts && !ROOT.matcher(stage.user).matches()) {
+                // COPY gives the directories that it creates to the user, and leaves the others as they are. Unlike
+                // WORKDIR, it fails for a name that it cannot look up.
+                boolean known = stage.hasUsers || stage.user.matches("[0-9:]+");
+                if (takesContexts && known && !ROOT.matcher(stage.user).matches()) {
                     text += "\nCOPY --from=" + EMPTY_CONTEXT + " --chown=" + stage.user + " . ./";
                     needsEmptyContext = true;
                 }

@@ -36,6 +36,12 @@ class BuildahTextTest {
     }
 
     @Test
+    void aNameOwnsNothingBeforeTheImageHasUsers() {
+        var lines = "FROM scratch|USER app|WORKDIR /a|COPY passwd /etc/|WORKDIR /b";
+        assertThat(text(lines)).isEqualTo(lines + "|COPY --from=muster-empty --chown=app . ./");
+    }
+
+    @Test
     void volumesWaitUntilTheStageEndsOrTheirVariableChanges() {
         var lines = "FROM a|VOLUME $V|ENV W=1|RUN a|ENV V=2|RUN b|VOLUME /c|RUN c";
         assertThat(text(lines)).isEqualTo("FROM a|ENV W=1|RUN a|VOLUME $V|ENV V=2|RUN b|RUN c|VOLUME /c");
