@@ -80,7 +80,9 @@
     command = "muster service rebalance --move-volumes " + name,
     button = "Move volumes",
     fields = view.fields(),
-    content = @`<p>Volumes are copied to nodes that have fewer members. Each member that moves then stops for its last changes, within the update parallelism.</p>`)
+    content = @`
+      <p>Volumes are copied to nodes that have fewer members.</p>
+      <p>Each member that moves then stops for its last changes, within the update parallelism.</p>`)
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
   @template.dialog(
