@@ -8,6 +8,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.service.dependency.Dependencies;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.FailureHistory;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
@@ -126,7 +127,15 @@ public final class Replacements {
         return SlotTasks.hasStarted(task)
                 && Dirtiness.dirty(state, service, task)
                 && isUnproven(service)
+                && !hasLostItsData(service, task)
                 && canBeCreated(state.revision(task).getTask());
+    }
+
+    /** Such a member starts empty, and the new revision may be what tells it to join the others, not to found a cluster. */
+    private boolean hasLostItsData(Service service, Task task) {
+        return Members.haveLocalVolumes(service)
+                && !task.getNodeId().isEmpty()
+                && state.node(task.getNodeId()).isEmpty();
     }
 
     private boolean isUnproven(Service service) {

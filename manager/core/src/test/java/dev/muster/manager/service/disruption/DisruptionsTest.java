@@ -157,6 +157,27 @@ class DisruptionsTest {
     }
 
     @Test
+    void aMemberWhoseNodeIsRemovedStartsInTheVersionThatWaitsForIt() {
+        cluster.put(Specs.node("node4").build());
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        var lost = quorum.node("db", 3);
+        cluster.nodeState(lost, NodeState.NODE_DOWN);
+        cluster.run(MINUTES);
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.run(MINUTES);
+
+        cluster.removeNode(lost);
+        cluster.run(MINUTES);
+
+        assertThat(images("db")).containsExactly("v2", "v2", "v2");
+        assertThat(cluster.tasks("db"))
+                .filteredOn(task -> task.getSlot() == 3 && task.getRevision() == 1)
+                .map(Task::getNodeId)
+                .isSubsetOf(lost);
+    }
+
+    @Test
     void aNodeThatReturnsMustFirstReportItsMember() {
         storage.deploy(Quorum.members("db", 3));
         quorum.keep("db", 2);
