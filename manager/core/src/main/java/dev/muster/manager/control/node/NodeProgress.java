@@ -10,6 +10,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
+import dev.muster.api.Service;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -82,7 +83,10 @@ final class NodeProgress {
             tasks().forEach(this::leaving);
         } else {
             connection();
-            returning();
+            if (waits.isEmpty()) {
+                // Until then, its tasks only say what to do if the host is lost.
+                returning();
+            }
         }
         return GetNodeProgressResponse.newBuilder()
                 .setAvailability(availability)
@@ -178,10 +182,22 @@ final class NodeProgress {
                             + (why.is(Code.VOLUME_ELSEWHERE)
                                     ? ", because its volume " + why.subject() + " is there."
                                     : ": " + Cause.of(why).brief() + "."));
+                    minority(service.orElseThrow());
                 } else {
                     awaitTask(next);
                 }
             });
+        }
+    }
+
+    private void minority(Service service) {
+        long healthy = state.slots(service.getId()).values().stream()
+                .filter(slot -> disruptions.isServed(slot.values()))
+                .count();
+        long all = Replicas.of(service.getSpec());
+        if (Members.areIn(service) && healthy <= all / 2) {
+            warnings.add(Names.of(service) + " is left with " + healthy + " of its " + all
+                    + " members, which is no majority.");
         }
     }
 
@@ -236,7 +252,7 @@ final class NodeProgress {
         var failure = state.task(task.getReplaces()).filter(TaskStates::failed).map(Cause::of);
         await(
                 SlotNames.of(state, task),
-                !cause.is(Code.NONE)
+                !cause.is(Code.NONE) && !task.getAwaitsNode()
                         ? "does not serve: " + cause.text()
                         : failure.map(last -> "is starting again, after a failure: " + last.text())
                                 .orElse(

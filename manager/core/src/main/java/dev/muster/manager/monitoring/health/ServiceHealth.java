@@ -344,10 +344,13 @@ public record ServiceHealth(
                         + (known.equals(cause) ? "" : " " + Words.sentence(known.text()))
                         + (mark == Mark.BAD && !hosts.isEmpty() ? " It does not serve " + Words.few(hosts) + "." : ""))
                 .setFix(
-                        paused && service.hasPreviousSpec()
-                                ? "Go back with `muster service rollback " + name
-                                        + "`, or continue with `muster service update " + name + "`."
-                                : wayBack(service, known) + fix(service, known))
+                        paused && UpdateMessages.isRollback(service.getUpdateStatus())
+                                ? "Continue with `muster service update " + name
+                                        + "`, or choose another revision: muster service history " + name
+                                : paused && service.hasPreviousSpec()
+                                        ? "Go back with `muster service rollback " + name
+                                                + "`, or continue with `muster service update " + name + "`."
+                                        : wayBack(service, known) + fix(service, known))
                 .setReason(known.stored().reason())
                 .setAttempt(paused ? service.getLatestRevision() + " paused" : "")
                 .build());

@@ -2,6 +2,7 @@ package dev.muster.manager.service.disruption;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Replicas;
@@ -187,14 +188,23 @@ public final class Disruptions {
         }
         var last = Collections.max(others, Comparator.comparing(Outage::until));
         var first = Collections.min(others, Comparator.comparing(Outage::until));
-        var name = slots.service.getSpec().getAnnotations().getName();
-        var text = last.text(state) + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : "")
+
+        var text = last.text(state)
+                + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : "")
                 + (sharesNode(last, tasks.getFirst()) ? ". Both are on that node: drain it with --move-volumes" : "")
-                + ". To go on anyway: muster service update -d --update-parallelism 0 " + name;
+                + override(slots.service, tasks.getFirst());
         return Optional.of(new Wait(
                 text,
                 Collections.min(List.of(first.until(), now.plus(RECHECK))),
                 last.until().equals(Instant.MAX)));
+    }
+
+    /** Any change of a service resumes its paused update, which without a limit would break all replicas at once. */
+    private String override(Service service, Task task) {
+        return ". To stop this one anyway: muster service replace " + SlotNames.of(state, task)
+                + (UpdateMessages.isPaused(service.getUpdateStatus())
+                        ? ""
+                        : ". To lift the limit: muster service update -d --update-parallelism 0 " + Names.of(service));
     }
 
     /** Whether the wait cannot end while the task's node is drained. */

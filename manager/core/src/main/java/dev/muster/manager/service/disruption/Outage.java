@@ -192,6 +192,9 @@ record Outage(Task task, Kind kind, Instant until) {
             return name + " to be confirmed as healthy (" + NodeName.of(state, task.getNodeId())
                     + (until.equals(Instant.MAX) ? " does not respond)" : " has just connected)");
         }
+        if (TaskStates.ended(task) && TaskStates.stopRequested(task)) {
+            return name + ", which has ended and is not restarted";
+        }
         if (kind == Kind.NEXT) {
             return name + " to leave " + NodeName.of(state, task.getNodeId()) + ", which was drained first";
         }

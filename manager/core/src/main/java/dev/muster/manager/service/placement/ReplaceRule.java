@@ -36,7 +36,8 @@ public final class ReplaceRule {
                         .filter(TaskStates::active)
                         .count()
                 > 1;
-        return task.getReplaceRequested() || shared
+        // A task that has to stop before its successor starts may be held back by the limit on planned stops.
+        return task.getReplaceRequested() || (shared && !task.hasStopsFirstSince())
                 ? Optional.of("is in a slot whose task is already being replaced: wait until that is done")
                 : Optional.empty();
     }

@@ -2,15 +2,10 @@ package dev.muster.manager.service.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.BackupVolumeRequest;
-import dev.muster.api.GetHealthRequest;
-import dev.muster.api.HealthProblem;
-import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.NodeState;
-import dev.muster.api.ServiceSpec;
-import dev.muster.api.SpreadVolumesRequest;
-import dev.muster.api.StorageOperations;
+import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -18,24 +13,16 @@ import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DisruptionsTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MINUTES = Duration.ofMinutes(2);
-    private static final String OVERRIDE = ". To go on anyway: muster service update -d --update-parallelism 0 db";
+    private static final String OVERRIDE = ". To lift the limit: muster service update -d --update-parallelism 0 db";
 
     private final Simulation cluster = new Simulation(3);
     private final Quorum quorum = new Quorum(cluster);
     private final StorageCluster storage = quorum.storage();
-
-    private void deployOnOneNode(ServiceSpec.Builder spec) {
-        List.of("node2", "node3").forEach(quorum::drain);
-        storage.deploy(spec);
-        List.of("node2", "node3").forEach(quorum::activate);
-        cluster.run(MINUTES);
-    }
 
     private List<String> images(String service) {
         return quorum.serving(service).stream()
@@ -50,7 +37,7 @@ class DisruptionsTest {
 
     @Test
     void aDrainStopsOneReplicaAfterTheOtherWithTheDelayBetween() {
-        deployOnOneNode(Quorum.web("web", 3));
+        quorum.deployOnOneNode(Quorum.web("web", 3));
         cluster.trace().restart(cluster.now());
 
         quorum.drain("node1");
@@ -72,7 +59,7 @@ class DisruptionsTest {
 
     @Test
     void aDrainThatTakesLongerThanAnyDeadlineKeepsTheLimit() {
-        deployOnOneNode(Quorum.web("web", 8).setUpdate(Specs.update(2, Duration.ofMinutes(5))));
+        quorum.deployOnOneNode(Quorum.web("web", 8).setUpdate(Specs.update(2, Duration.ofMinutes(5))));
         quorum.keep("web", 6);
 
         quorum.drain("node1");
@@ -89,7 +76,7 @@ class DisruptionsTest {
 
     @Test
     void aChangedLabelStopsOneReplicaAfterTheOther() {
-        deployOnOneNode(Specs.constrained(Quorum.web("web", 3), "node.labels.old != yes"));
+        quorum.deployOnOneNode(Specs.constrained(Quorum.web("web", 3), "node.labels.old != yes"));
         quorum.keep("web", 2);
 
         cluster.node("node1", node -> {
@@ -105,7 +92,7 @@ class DisruptionsTest {
 
     @Test
     void aNodeBecomesEmptyAlthoughTheReplacementsOfAnOrdinaryServiceNeverRun() {
-        deployOnOneNode(Quorum.web("web", 2));
+        quorum.deployOnOneNode(Quorum.web("web", 2));
         cluster.agents().image("v1", new ToyAgents.Behaviour.Hangs());
 
         quorum.drain("node1");
@@ -127,8 +114,9 @@ class DisruptionsTest {
         cluster.state().nodes().keySet().forEach(quorum::drain);
         cluster.run(HOUR);
 
-        var text = "waits for db.1 to be healthy (" + first + " is drained)" + OVERRIDE;
-        assertThat(quorum.waits()).containsExactlyInAnyOrder(text, text.replace("drained)", "drained), and 1 more"));
+        assertThat(quorum.waits())
+                .hasSize(2)
+                .allMatch(text -> text.startsWith("waits for db.1 to be healthy (" + first + " is drained)"));
         assertThat(ServiceHealth.of(cluster.state(), cluster.service("db"), cluster.now())
                         .reason())
                 .contains(" The stop of db.2 waits for db.1 to be healthy")
@@ -244,6 +232,43 @@ class DisruptionsTest {
     }
 
     @Test
+    void theAdviceBesideAPausedUpdateStopsOneMemberAndResumesNothing() {
+        storage.deploy(Quorum.members("db", 3));
+        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.update("db", spec -> Specs.image(spec, "bad"));
+        cluster.run(MINUTES);
+        quorum.drain(quorum.node("db", 3));
+        cluster.run(MINUTES);
+        assertThat(quorum.waits()).singleElement().asString().endsWith("muster service replace db.3");
+
+        cluster.control()
+                .tasks()
+                .requestReplacement(
+                        ReplaceTaskRequest.newBuilder().setId("db.3").build());
+        cluster.run(MINUTES);
+
+        assertThat(quorum.slots("db")).containsExactly(2L);
+        assertThat(cluster.state().tasksByNode(quorum.node("db", 3)).values()).noneMatch(TaskStates::holds);
+    }
+
+    @Test
+    void aReplacementOnRequestLetsAnUpdateGoOnByOneMember() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.drain(quorum.node("db", 3));
+        cluster.run(MINUTES);
+        cluster.update("db", spec -> Specs.image(spec, "v2"));
+        cluster.run(MINUTES);
+
+        cluster.control()
+                .tasks()
+                .requestReplacement(
+                        ReplaceTaskRequest.newBuilder().setId("db.1").build());
+        cluster.run(MINUTES);
+
+        assertThat(images("db")).containsExactly("v2", "v1");
+    }
+
+    @Test
     void aRepairReachesAllBrokenMembersAtOnce() {
         cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
         storage.deploy(Quorum.members("db", 3));
@@ -286,91 +311,5 @@ class DisruptionsTest {
         cluster.settle();
 
         assertThat(quorum.serving("db")).isEmpty();
-    }
-
-    @Test
-    void aSecondMemberOnADrainedNodeAdvisesToMoveTheVolumes() {
-        deployOnOneNode(Quorum.members("db", 2));
-
-        quorum.drain("node1");
-        cluster.run(HOUR);
-
-        assertThat(quorum.waits())
-                .singleElement()
-                .asString()
-                .contains("(node1 is drained). Both are on that node: drain it with --move-volumes");
-    }
-
-    @Test
-    void movesOfTwoMembersTakeTurns() {
-        deployOnOneNode(Quorum.members("db", 3));
-        quorum.keep("db", 2);
-
-        storage.calls.moveAll(
-                MoveNodeVolumesRequest.newBuilder().setNode("node1").build());
-        IntStream.range(0, 6).forEach(_ -> storage.succeed());
-
-        assertThat(quorum.serving("db")).map(Task::getNodeId).hasSize(3).containsOnly("node2", "node3");
-    }
-
-    @Test
-    void aMoveThatWaitsSaysWhyAndLetsBackupsPass() {
-        cluster.put(Specs.node("node4").build());
-        storage.deploy(Quorum.members("db", 3));
-        var drained = quorum.node("db", 1);
-        quorum.drain(drained);
-        cluster.run(MINUTES);
-        var move = storage.move("db-2", "").getOperations(0).getId();
-        storage.succeed();
-
-        var backup = storage.calls
-                .backup(BackupVolumeRequest.newBuilder().setName("db-2").build())
-                .getOperations(0)
-                .getId();
-        storage.succeed();
-
-        assertThat(status(backup)).isEqualTo("done");
-        assertThat(status(move))
-                .isEqualTo("waiting for the replica db.1 to be healthy (" + drained + " is drained)" + OVERRIDE);
-        quorum.activate(drained);
-        IntStream.range(0, 3).forEach(_ -> storage.succeed());
-        assertThat(status(move)).isEqualTo("done");
-    }
-
-    private String status(String operation) {
-        return StorageOperations.status(cluster.state().operations().get(operation));
-    }
-
-    @Test
-    void membersOnOneHostAreReportedAndSpread() {
-        deployOnOneNode(Quorum.members("db", 3));
-        quorum.keep("db", 2);
-        assertThat(problems())
-                .containsExactly(
-                        "db has 3 of its 3 members on node1: Spread them: muster service rebalance --move-volumes db");
-
-        storage.calls.spread(SpreadVolumesRequest.newBuilder().setId("db").build());
-        IntStream.range(0, 4).forEach(_ -> storage.succeed());
-
-        assertThat(quorum.serving("db")).map(Task::getNodeId).containsExactlyInAnyOrder("node1", "node2", "node3");
-        assertThat(problems()).isEmpty();
-        assertThat(storage.calls
-                        .spread(SpreadVolumesRequest.newBuilder().setId("db").build())
-                        .getOperationsList())
-                .isEmpty();
-    }
-
-    @Test
-    void membersThatNoOtherNodeCouldTakeAreNoProblem() {
-        deployOnOneNode(Specs.constrained(Quorum.members("db", 3), "node.id == node1"));
-
-        assertThat(problems()).isEmpty();
-    }
-
-    private List<String> problems() {
-        return cluster.control().status().get(GetHealthRequest.getDefaultInstance()).getProblemsList().stream()
-                .filter(problem -> problem.getTopic() == HealthProblem.Topic.SPREAD)
-                .map(problem -> problem.getName() + " " + problem.getText() + ": " + problem.getFix())
-                .toList();
     }
 }

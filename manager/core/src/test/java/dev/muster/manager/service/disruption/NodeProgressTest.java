@@ -79,7 +79,7 @@ class NodeProgressTest {
             cluster.nodeState(node, NodeState.NODE_DOWN);
             quorum.activate(node);
             cluster.run(MINUTE);
-            assertThat(waits(node)).contains(node + " is not connected");
+            assertThat(waits(node)).containsExactly(node + " is not connected");
             cluster.nodeState(node, NodeState.NODE_READY);
             await(node);
             assertThat(quorum.serving("db")).hasSize(3);

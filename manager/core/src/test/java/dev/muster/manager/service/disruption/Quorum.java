@@ -60,6 +60,13 @@ record Quorum(StorageCluster storage) {
                 .getNodeId();
     }
 
+    void deployOnOneNode(ServiceSpec.Builder spec) {
+        List.of("node2", "node3").forEach(this::drain);
+        storage.deploy(spec);
+        List.of("node2", "node3").forEach(this::activate);
+        cluster().run(Duration.ofMinutes(2));
+    }
+
     void drain(String node) {
         cluster().availability(node, Availability.AVAILABILITY_DRAIN);
     }
