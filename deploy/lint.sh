@@ -46,9 +46,9 @@ lint_java() {
 
 lint_scripts() {
     local file
-    for file in "$deploy"/*.sh "$deploy"/lib/{.,test}/*.sh "$deploy"/dist/*.sh "$deploy"/dist/debian/* "$deploy"/bin/* "$tree"/.ci/run \
+    for file in "$deploy"/*.sh "$deploy"/lib/{.,test}/*.sh "$deploy"/dist/*.sh "$deploy"/dist/debian/* "$deploy"/bin/* "$deploy"/examples/*/*.sh "$tree"/.ci/run \
         "$tree"/worker/src/main/resources/dev/muster/worker/address/*.sh \
-        "$tree"/integration-tests/{images/build.sh,src/test/resources/*/*.sh,images/*/rootfs/{*.sh,usr/local/bin/*}}; do
+        "$tree"/integration-tests/{*images/build.sh,src/test/resources/*/*.sh,images/*/rootfs/{*.sh,usr/local/bin/*}}; do
         if [ -f "$file" ] && head -1 "$file" | grep -qE 'sh$|shell=(ba)?sh'; then check shellcheck -x -S warning "$file"; fi
     done
 }
@@ -62,7 +62,7 @@ lint_monitoring() {
 
 lint_python() {
     local tests=$tree/integration-tests/src/test/python
-    check black --check -l 120 "$tests" "$tree/integration-tests/images" "$deploy/lib/site"
+    check black --check -l 120 "$tests" "$tree/integration-tests/images" "$deploy/lib/site" "$deploy/examples"
     check mypy --strict --ignore-missing-imports --cache-dir /dev/null "$tests"/*.py
     check pylint --max-line-length 120 --disable missing-function-docstring "$tests"/*.py
 }
