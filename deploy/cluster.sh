@@ -31,6 +31,7 @@
 #   cluster.sh acme [SECONDS]  start Pebble, a certificate authority for routes, and print the options of 'swarm update' that
 #                              choose it. Its certificates last SECONDS (90 days), and their root is DIR/outside/acme-root.crt.
 #                              Inside the cluster, every name below routes.test has the addresses of all nodes
+#   cluster.sh recipes         build the images that the recipes in deploy/examples name, and add them to the registry
 #   cluster.sh exec I CMD...   run CMD on host I (or 'outside'), with MUSTER_HOST, DOCKER_HOST and DOCKER_CONFIG set
 #   cluster.sh docker I ARGS...   run 'docker ARGS' against the real Docker of host I; in 'exec', that command reaches Muster
 #   cluster.sh env             addresses and sockets as shell variables
@@ -186,6 +187,11 @@ up() {
 }
 
 image_cache() { printf '%s\n' "${MUSTER_IMAGES:-/var/cache/muster-images}"; }
+
+add_recipe_images() {
+    "$deploy/../integration-tests/recipe-images/build.sh" "$(image_cache)/recipes"
+    push_images "$(image_cache)/recipes"
+}
 
 daemon_spawn_if_down() { daemon_answers "$1" || daemon_spawn "$1"; }
 
@@ -391,6 +397,7 @@ start | stop | kill | poweroff | disk | clone | pause | resume | partition | mut
 heal) load_cluster; underlay_heal ;;
 open) load_cluster; underlay_open ;;
 acme) load_cluster; acme_up "${arguments[0]:-}" ;;
+recipes) load_cluster; add_recipe_images ;;
 exec) load_cluster; enter "${arguments[@]:-}" ;;
 env) load_cluster; print_env ;;
 *) usage ;;

@@ -47,10 +47,10 @@ make_credentials() {
     )
 }
 
-# For docker.io, the registry is a mirror with its own credentials. myregistry.com is the registry's own name, so it
-# gets the credentials that the user gave (docker login, --with-registry-auth).
+# For docker.io and quay.io, the registry is a mirror with its own credentials. myregistry.com is the registry's own name,
+# so it gets the credentials that the user gave (docker login, --with-registry-auth).
 write_hosts_toml() {
-    mkdir -p "$dir/certs.d/docker.io" "$dir/certs.d/myregistry.com"
+    mkdir -p "$dir"/certs.d/{docker.io,quay.io,myregistry.com}
     cat >"$dir/certs.d/docker.io/hosts.toml" <<EOF
 server = "https://registry-1.docker.io"
 
@@ -60,6 +60,7 @@ server = "https://registry-1.docker.io"
   [host."https://$(registry_address)".header]
     Authorization = ["Basic $1"]
 EOF
+    sed s/registry-1.docker.io/quay.io/ "$dir/certs.d/docker.io/hosts.toml" >"$dir/certs.d/quay.io/hosts.toml"
     cat >"$dir/certs.d/myregistry.com/hosts.toml" <<EOF
 server = "https://myregistry.com"
 
