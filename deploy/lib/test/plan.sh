@@ -3,7 +3,7 @@
 # Needs $tree; sourced after build.sh.
 
 # The longer ones come first, so that the lanes end together.
-groups=(storage partial dashboard guide managers containers routes stacks install migration clients faults copies upgrade networks raft newest vpn life overload package)
+groups=(storage recipes partial dashboard guide managers containers routes stacks install migration clients faults copies upgrade networks raft newest vpn life overload package)
 
 # The stages in their order, each with its number of lanes:
 #   build, prepare   make what the tests need
@@ -31,7 +31,7 @@ plan_usual() {
 # whose classes hand their cluster on to each other.
 plan_tagged() {
     local module file package stage=clusters
-    if [[ $1 == @(life|overload) ]]; then stage=alone; fi
+    if [[ $1 == @(life|overload|recipes) ]]; then stage=alone; fi
     for module in $(modules); do
         while read -r file; do
             if [[ $file == *IT.java ]]; then
@@ -83,6 +83,7 @@ plan_group() {
     faults) plan_seeds faults clusters faults.sh ;;
     life) plan_seeds life alone life.sh ;;
     newest | vpn) "plan_$1" ;;
+    recipes) echo "prepare recipe-images build_recipe_images" ;;
     guide)
         echo "machine guide.hosts test_hosts"
         echo "machine guide.quickstart test_quickstart again"
@@ -106,6 +107,8 @@ plan_group() {
 }
 
 build_images() { "$tree/integration-tests/images/build.sh"; }
+
+build_recipe_images() { "$tree/integration-tests/recipe-images/build.sh"; }
 
 # plan GROUP…: each job once.
 plan() {

@@ -236,6 +236,11 @@ public final class TestCluster implements AutoCloseable {
         return dir.resolve("outside/acme-root.crt");
     }
 
+    /** Adds the images that the recipes in {@code deploy/examples} name to the registry. The first call builds them. */
+    public void addRecipeImages() {
+        script(START.multipliedBy(3), "recipes").ok();
+    }
+
     /** Ends all that {@code partition} and the like have cut. */
     public void heal() {
         script(COMMAND, "heal").ok();
