@@ -37,6 +37,7 @@ nav:
       - production.md
   - Services:
       - services.md
+      - recipes.md
       - placement.md
       - resources.md
       - gpus.md
