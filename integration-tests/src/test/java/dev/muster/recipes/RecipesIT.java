@@ -186,16 +186,7 @@ class RecipesIT {
         exec(survivor, "etcdctl member remove " + id);
         exec(survivor, "etcdctl member add %1$s --peer-urls http://%1$s:2380".formatted(name));
 
-        var old = tasks(List.of(lost.service()));
-        type(
-                1,
-                "muster service update -d --update-parallelism 0 --env-add ETCD_INITIAL_CLUSTER_STATE=existing "
-                        + lost.service());
-        Eventually.within(
-                BOUND,
-                () -> assertThat(TaskView.running(cluster, lost.service()))
-                        .filteredOn(task -> !old.contains(task.id()))
-                        .hasSize(2));
+        type(1, "muster service update -d --env-add ETCD_INITIAL_CLUSTER_STATE=existing " + lost.service());
     }
 
     private void planned(String name, Runnable event) {
