@@ -3,6 +3,7 @@ package dev.muster.cli.build;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.progress.StackProgress;
+import dev.muster.cli.share.ImageTool;
 import dev.muster.cli.share.TemporaryFile;
 import dev.muster.host.FileTrees;
 import dev.muster.stack.load.LoadContext;
@@ -90,6 +91,11 @@ final class Workspace implements AutoCloseable {
         var builder = new ProcessBuilder(line).directory(console.directory().toFile());
         console.passEnvironment(builder);
         builder.environment().putAll(variables);
+        if (ImageTool.lacksAuthFile(console)) {
+            // Without any file, it would take the credentials in the home directory.
+            builder.environment()
+                    .put("REGISTRY_AUTH_FILE", write("auth.json", "{}").toString());
+        }
         // On a terminal, builders draw their progress in place.
         builder.redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectErrorStream(!shown || !console.terminal().out());

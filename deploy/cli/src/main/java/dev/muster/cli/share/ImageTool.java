@@ -3,6 +3,7 @@ package dev.muster.cli.share;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.settings.ClientSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,12 +68,22 @@ public record ImageTool(String name, Path path, Console console) {
         return server.out().contains("\"Muster\"") ? Optional.of("docker is connected to Muster") : Optional.empty();
     }
 
-    /** The program with these arguments, in the caller's directory and environment. */
+    /** Whether DOCKER_CONFIG names a directory without a config.json. Docker accepts that, but buildah 1.28 does not. */
+    public static boolean lacksAuthFile(Console console) {
+        return !console.variable("DOCKER_CONFIG").isEmpty()
+                && console.variable("REGISTRY_AUTH_FILE").isEmpty()
+                && Files.notExists(ClientSettings.directory(console).resolve("config.json"));
+    }
+
+    /** The program with these arguments, in the caller's directory and environment. For work without a registry. */
     public ProcessBuilder command(List<String> arguments) {
         var builder = new ProcessBuilder(path.toString())
                 .directory(console.directory().toFile());
         builder.command().addAll(arguments);
         console.passEnvironment(builder);
+        if (!name.equals("docker") && lacksAuthFile(console)) {
+            builder.environment().remove("DOCKER_CONFIG");
+        }
         return builder;
     }
 

@@ -66,6 +66,19 @@ class BuildahTest {
     }
 
     @Test
+    void buildsAndSharesWhenDockerConfigHasNoFile() throws IOException {
+        lab.environment.put(
+                "DOCKER_CONFIG",
+                Files.createDirectory(directory.resolve("client")).toString());
+
+        lab.ok("build --builder buildah -t base:1 base", "");
+        lab.ok("image share --from buildah base:1", "");
+
+        assertThat(lab.shares).hasSize(2);
+        assertThat(directory.resolve("client")).isEmptyDirectory();
+    }
+
+    @Test
     void leavesOutWhatAnIgnoreFileFromWindowsNames() throws IOException {
         lab.write("base/Dockerfile", "FROM scratch\nCOPY . /");
         lab.write("base/.dockerignore", "\uFEFF.env\r\n");
