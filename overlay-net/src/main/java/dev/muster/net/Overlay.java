@@ -315,6 +315,11 @@ public final class Overlay implements SandboxNetwork {
         return underLock(() -> sandboxes.addresses(id));
     }
 
+    @Override
+    public boolean publishesOverIpv6(String id) {
+        return underLock(() -> sandboxes.publishesOverIpv6(id));
+    }
+
     private void change(Runnable change) {
         locked(() -> translated(() -> {
             change.run();

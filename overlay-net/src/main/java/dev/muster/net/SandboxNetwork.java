@@ -59,6 +59,9 @@ public interface SandboxNetwork extends AutoCloseable {
     /** A sandbox's addresses in the networks of this host, by their ids. The egress bridge is the network "bridge". */
     Map<String, NetworkAttachment> addresses(String id);
 
+    /** Whether a sandbox's host-mode ports that are bound to no address are open over IPv6 too. */
+    boolean publishesOverIpv6(String id);
+
     /** The status for managers and users. Does not wait for changes. */
     NodeNetwork describe();
 

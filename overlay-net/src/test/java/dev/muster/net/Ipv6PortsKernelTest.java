@@ -106,6 +106,37 @@ final class Ipv6PortsKernelTest {
     }
 
     @Test
+    void saysThatAPortIsOpenOverIpv6OnlyWhileItAnswers() {
+        var port = ClusterTables.port(PortProtocol.PROTOCOL_TCP, 81, 8080).toBuilder()
+                .setPublishMode(PublishMode.PUBLISH_HOST)
+                .build();
+        var spec = new SandboxSpec("own", "own", List.of(), List.of(port), List.of(), List.of(), List.of(), true);
+        var own = cluster.enter(cluster.overlays.get("a").attach(spec));
+        cluster.traffic.serveTcp(own, 8080, "own");
+        cluster.overlays.get("b").attach(spec);
+        cluster.overlays.get("c").attach(spec);
+        assertThat(Traffic.ask(cluster.client, A, 81)).isEqualTo("own" + CLIENT);
+        assertThat(cluster.overlays.get("a").publishesOverIpv6("own")).isTrue();
+        assertThat(cluster.overlays.get("b").publishesOverIpv6("own"))
+                .as("no address")
+                .isFalse();
+
+        Lab.shell(own, "echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6");
+        assertThat(cluster.overlays.get("a").publishesOverIpv6("own"))
+                .as("sysctl")
+                .isFalse();
+
+        cluster.permit(IPV6_PORTS, true);
+        assertThat(cluster.overlays.get("c").publishesOverIpv6("own"))
+                .as("new daemon")
+                .isTrue();
+        cluster.permit(IPV6_PORTS, false);
+        assertThat(cluster.overlays.get("c").publishesOverIpv6("own"))
+                .as("switched off")
+                .isFalse();
+    }
+
+    @Test
     void containersReachTheOutsideButNeitherTheirHostNorClosedPorts() {
         cluster.traffic.serveTcp(cluster.hosts.get("a"), 22, "host");
         cluster.traffic.serveTcp(cluster.client, 22, "far");

@@ -27,6 +27,14 @@ class ContainerCommandsTest {
     private Path directory;
 
     @Test
+    void putsTheIpv6AddressOfAPortInBrackets() {
+        daemon.json("/containers/web/json", """
+                {"NetworkSettings":{"Ports":{"80/tcp":[{"HostIp":"0.0.0.0","HostPort":"81"},{"HostIp":"::","HostPort":"81"}]}}}
+                """);
+        assertThat(daemon.run("container port web 80").out()).isEqualTo("0.0.0.0:81\n[::]:81\n");
+    }
+
+    @Test
     void listsContainersAsDockerDoes() {
         daemon.json(
                 "/containers/json",

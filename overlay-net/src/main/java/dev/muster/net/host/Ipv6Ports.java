@@ -38,6 +38,7 @@ public final class Ipv6Ports implements AutoCloseable {
     private @Nullable WrittenTable<HostTable.State> table;
     private @Nullable Wanted wanted;
     private volatile boolean active;
+    private boolean inForce;
 
     /**
      * The state that the host should serve.
@@ -70,6 +71,11 @@ public final class Ipv6Ports implements AutoCloseable {
     /** Whether this host accepts clients over IPv6. */
     public boolean active() {
         return active;
+    }
+
+    /** Whether the published ports are forwarded over IPv6 at the moment. */
+    public boolean inForce() {
+        return inForce;
     }
 
     void apply(Wanted next) {
@@ -117,6 +123,7 @@ public final class Ipv6Ports implements AutoCloseable {
                 && egressMembers.get().isEmpty()) {
             return;
         }
+        inForce = false;
         table = table == null ? openTable() : table;
         // The table first: it keeps containers away from the host.
         flows.follow(now, table.apply(now.state));
@@ -124,6 +131,7 @@ public final class Ipv6Ports implements AutoCloseable {
         hostIpv6.connect(links.egressLink(), now.state.frame().egress(), egressMembers.get());
         now.ingress.ifPresent(own -> hostIpv6.connect(
                 links.ingressLink(), own, now.tasks.stream().collect(Collectors.toMap(task -> task, Mac::new))));
+        inForce = true;
     }
 
     /** Removes what an earlier daemon has made. Forwarding stays on: other programs may need it by now. */

@@ -7,6 +7,7 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +82,13 @@ public final class Ipv6Requests {
                 .family(INET6)
                 .attribute(IFA_ADDRESS, address)
                 .tolerating(Errno.EADDRNOTAVAIL);
+    }
+
+    /** Whether a link of the calling thread's namespace has this address. */
+    public static boolean isAssigned(byte[] address) {
+        try (var socket = NetlinkSocket.open()) {
+            return globalAddresses(socket, _ -> true).stream().anyMatch(each -> Arrays.equals(each, address));
+        }
     }
 
     /** The addresses of global scope, on the links with these indexes. */

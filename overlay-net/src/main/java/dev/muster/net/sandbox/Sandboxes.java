@@ -9,8 +9,11 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.host.HostSide;
+import dev.muster.net.link.Ipv6Requests;
+import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.overlay.LocalNetworks;
+import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.net.repair.Part;
@@ -184,6 +187,21 @@ public final class Sandboxes {
         builder.rewrite(record);
         addIpv6(record);
         return true;
+    }
+
+    /** Asks the kernel, because a container can switch IPv6 off with a sysctl. */
+    public boolean publishesOverIpv6(String id) {
+        var record = sandboxes.get(id);
+        if (record == null || record.routedAddress().isEmpty() || !host.ipv6().inForce()) {
+            return false;
+        }
+        var address = new DerivedIpv6(record.routedAddress().get());
+        try (var namespace = pins.open(record.pin())) {
+            return namespace.call(() -> Ipv6Requests.isAssigned(address.octets()));
+        } catch (KernelException _) {
+            // The repair loop reports a sandbox that is lost.
+            return false;
+        }
     }
 
     /** A sandbox's addresses in the networks of this host, by their ids. */

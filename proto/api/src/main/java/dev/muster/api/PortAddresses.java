@@ -56,7 +56,10 @@ public final class PortAddresses {
 
     /** The port's address with a colon, such as "127.0.0.1:", or the empty string. */
     public static String prefix(PortConfig port) {
-        var address = port.getHostIp();
+        return prefix(port.getHostIp());
+    }
+
+    public static String prefix(String address) {
         return address.isEmpty() ? "" : (address.contains(":") ? "[" + address + "]" : address) + ":";
     }
 

@@ -307,6 +307,11 @@ public final class TaskNetworks {
         return current().map(network -> network.addresses(id)).orElse(Map.of());
     }
 
+    /** See {@link SandboxNetwork#publishesOverIpv6}. */
+    public boolean publishesOverIpv6(String id) {
+        return current().filter(network -> network.publishesOverIpv6(id)).isPresent();
+    }
+
     Set<String> sandboxes() {
         return current().map(SandboxNetwork::sandboxes).orElse(Set.of());
     }

@@ -54,6 +54,11 @@ public final class FakeNetwork implements SandboxNetwork {
     }
 
     @Override
+    public boolean publishesOverIpv6(String id) {
+        return false;
+    }
+
+    @Override
     public Map<String, NetworkAttachment> addresses(String id) {
         return sandboxes().contains(id)
                 ? Map.of(

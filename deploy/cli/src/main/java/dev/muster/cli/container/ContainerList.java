@@ -2,6 +2,7 @@ package dev.muster.cli.container;
 
 import dev.muster.api.Filter;
 import dev.muster.api.JsonValue;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.SyntaxFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
@@ -136,10 +137,11 @@ final class ContainerList {
 
     private static String ports(JsonValue container) {
         return container.items("Ports").stream()
-                .map(port ->
-                        (port.number("PublicPort") > 0 ? port.text("IP") + ":" + port.number("PublicPort") + "->" : "")
-                                + port.number("PrivatePort") + "/"
-                                + port.text("Type"))
+                .map(port -> (port.number("PublicPort") > 0
+                                ? PortAddresses.prefix(port.text("IP")) + port.number("PublicPort") + "->"
+                                : "")
+                        + port.number("PrivatePort") + "/"
+                        + port.text("Type"))
                 .collect(Collectors.joining(", "));
     }
 

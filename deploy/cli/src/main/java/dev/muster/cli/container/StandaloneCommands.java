@@ -1,6 +1,7 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.JsonValue;
+import dev.muster.api.PortAddresses;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
@@ -130,7 +131,7 @@ public final class StandaloneCommands {
 
     private static List<String> addresses(JsonValue ports, String port) {
         return ports.items(port).stream()
-                .map(bound -> bound.text("HostIp") + ":" + bound.text("HostPort"))
+                .map(bound -> PortAddresses.prefix(bound.text("HostIp")) + bound.text("HostPort"))
                 .toList();
     }
 

@@ -100,7 +100,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
                 .put("SandboxID", container.id())
                 .put("SandboxKey", container.runs() ? "/proc/" + container.pid() + "/ns/net" : "");
         var ports = json.putObject("Ports");
-        for (var port : SummaryJson.ports(container)) {
+        for (var port : new SummaryJson(node).bindings(container)) {
             var name = port.privatePort() + "/" + port.protocol();
             if (port.publicPort() > 0) {
                 ports.withArray(name)

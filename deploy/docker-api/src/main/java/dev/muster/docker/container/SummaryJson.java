@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 
 /** A container as a list shows it. */
 record SummaryJson(NodeServices node) {
+    private static final String ALL_IPV4 = "0.0.0.0";
+
     ObjectNode of(TaskContainer container) {
         var json = DockerJson.object().put("Id", container.id());
         json.putArray("Names").add("/" + container.name());
@@ -103,7 +105,11 @@ record SummaryJson(NodeServices node) {
      *
      * @param publicPort on the host; 0: none
      */
-    record Port(int privatePort, int publicPort, String protocol, String address) {}
+    record Port(int privatePort, int publicPort, String protocol, String address) {
+        boolean isOpenEverywhere() {
+            return publicPort > 0 && address.equals(ALL_IPV4);
+        }
+    }
 
     /** The ports published on this host and those that the image exposes. Cluster-wide ports belong to the service. */
     static List<Port> ports(TaskContainer container) {
@@ -113,7 +119,7 @@ record SummaryJson(NodeServices node) {
                     port.getTargetPort(),
                     container.runs() ? port.getPublishedPort() : 0,
                     StandaloneForms.protocol(port),
-                    PortAddresses.shown(port, "0.0.0.0")));
+                    PortAddresses.shown(port, ALL_IPV4)));
         }
         for (String exposed : exposed(container)) {
             var parts = exposed.split("/", 2);
@@ -130,6 +136,21 @@ record SummaryJson(NodeServices node) {
         return ports;
     }
 
+    /** Like {@link #ports}, with a second entry for each port that is also open on all IPv6 addresses. */
+    List<Port> bindings(TaskContainer container) {
+        List<Port> bindings = new ArrayList<>();
+        var ports = ports(container);
+        boolean ipv6 = ports.stream().anyMatch(Port::isOpenEverywhere)
+                && node.networks().publishesOverIpv6(container.assigned().id());
+        for (Port port : ports) {
+            bindings.add(port);
+            if (ipv6 && port.isOpenEverywhere()) {
+                bindings.add(new Port(port.privatePort(), port.publicPort(), port.protocol(), "::"));
+            }
+        }
+        return bindings;
+    }
+
     static List<String> exposed(TaskContainer container) {
         return Stream.concat(
                         ExposedPorts.each(container.own().getExposedPortsList()).stream(),
@@ -139,9 +160,9 @@ record SummaryJson(NodeServices node) {
                 .toList();
     }
 
-    private static ArrayNode portsJson(TaskContainer container) {
+    private ArrayNode portsJson(TaskContainer container) {
         var json = DockerJson.array();
-        for (Port port : ports(container)) {
+        for (Port port : bindings(container)) {
             var one = json.addObject();
             if (port.publicPort() > 0) {
                 one.put("IP", port.address());
