@@ -127,9 +127,8 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         for (var config : now.getSpec().getNetworksList()) {
             next.addPlaces(networks().join(config));
         }
-        var ports = new StandaloneWork(parts, next.build())
-                .steps()
-                .prepare(now.getSpec(), image(), Optional.of(output().begin()));
+        var steps = new StandaloneWork(parts, next.build()).steps();
+        var ports = output().begin(uri -> steps.prepare(now.getSpec(), image(), Optional.of(uri)));
         var size = now.getSpec().getTerminalSize();
         if (now.getContainer().getTty() && size.getRows() > 0) {
             parts.node().runtime().resize(id(), new ExecCommand.Screen(size.getRows(), size.getColumns()));

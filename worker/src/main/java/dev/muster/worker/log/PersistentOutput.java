@@ -12,11 +12,28 @@ public final class PersistentOutput {
         this.uri = uri;
     }
 
-    /** Call it before each run. Returns the URI for {@code ContainerPlan.logUri}. */
-    public String begin() throws InterruptedException {
+    /** Creates the process of a run, without starting it. */
+    public interface Creation<T> {
+        /** Takes the value for {@code ContainerPlan.logUri}. */
+        T create(String uri) throws InterruptedException;
+    }
+
+    /**
+     * Call it before each run. An OCI runtime that refuses also writes why to the container's standard error. Attached
+     * clients get the reason as the answer to their start, so their output ends without it.
+     */
+    public <T> T begin(Creation<T> creation) throws InterruptedException {
         try {
             log.renew();
-            return uri;
+            log.pause();
+            boolean created = false;
+            try {
+                T result = creation.create(uri);
+                created = true;
+                return result;
+            } finally {
+                log.resume(created);
+            }
         } catch (IOException e) {
             throw LogSpool.failure("cannot prepare the container's log", e);
         }

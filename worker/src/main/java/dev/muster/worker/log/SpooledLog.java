@@ -48,6 +48,7 @@ final class SpooledLog implements AutoCloseable {
     private Instant lastStamp;
     private LogPosition safe;
     private boolean closed;
+    private boolean paused;
 
     /** @param rotated called when a file is full */
     SpooledLog(Path directory, LogRecipe recipe, InstantSource clock, Consumer<SpooledLog> rotated) throws IOException {
@@ -75,7 +76,7 @@ final class SpooledLog implements AutoCloseable {
     /** Moves output from the spool to the log, up to a limit. True if there may be more immediately. */
     boolean pump(int budgetBytes) throws IOException {
         try (var _ = lock.hold()) {
-            if (closed || taps.stream().anyMatch(OutputTap::isFull)) {
+            if (closed || paused || taps.stream().anyMatch(OutputTap::isFull)) {
                 return false;
             }
             boolean endedBefore = ended();
@@ -153,6 +154,20 @@ final class SpooledLog implements AutoCloseable {
         while (more) {
             more = pump(LogSpool.BATCH_BYTES);
         }
+    }
+
+    /** Leaves new output in the spool until {@link #resume}. */
+    void pause() {
+        lock.update(() -> paused = true);
+    }
+
+    /** @param forTaps false ends the taps first, so that only the log gets what has waited */
+    void resume(boolean forTaps) throws IOException {
+        try (var _ = lock.hold()) {
+            paused = false;
+            endTaps(_ -> !forTaps);
+        }
+        wake();
     }
 
     /** Taps the output from now until the end of this run, or of the next run if the container is not running. */
