@@ -30,7 +30,7 @@ wanted_by_linters=(maven:mvn git:git shellcheck:shellcheck black:black mypy:mypy
 wanted_by_usual_tests=(busybox-static:busybox apparmor:apparmor_parser iputils-ping:ping openssh-server:sshd python3:python3 nodejs:node npm:npm
     chromium:chromium ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
     restic:restic rsync:rsync rclone:rclone fuse3:fusermount3 xfsprogs:mkfs.xfs btrfs-progs:mkfs.btrfs e2fsprogs:mke2fs zstd:zstd
-    haproxy:haproxy keepalived:keepalived pebble:pebble lego:lego buildah:buildah)
+    xz-utils:xz bzip2:bzip2 haproxy:haproxy keepalived:keepalived pebble:pebble lego:lego buildah:buildah)
 wanted_by_groups=(docker.io:dockerd patchelf:patchelf zsh:zsh binutils:strip lintian:lintian sudo:sudo prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
     ufw:ufw firewalld:firewalld sqlite3:sqlite3 nghttp2-client:h2load mkdocs:mkdocs faketime:faketime mmdebstrap:mmdebstrap

@@ -67,6 +67,7 @@ public enum Distribution {
         }
         return switch (debianPackage) {
             case "openssh-client" -> "openssh-clients";
+            case "xz-utils" -> "xz";
             case "tini" -> "tini-static";
             case "apparmor" -> "apparmor-parser";
             case "containerd" -> this == SUSE ? "containerd containerd-ctr" : debianPackage;

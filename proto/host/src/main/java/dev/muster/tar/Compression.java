@@ -37,18 +37,38 @@ public enum Compression {
         return NONE;
     }
 
+    /** The stream without its compression. Needs Linux, and the format's program except for gzip. Closing leaves {@code sent} open. */
+    public static InputStream uncompressed(InputStream sent) throws IOException {
+        return uncompressed(sent, Decompressor::new);
+    }
+
     /**
-     * The stream without gzip's compression, if it has that.
+     * The stream without gzip's compression, if it has that, on any system.
      *
      * @param command the user's command that reads standard input, for the advice about other formats
      */
-    public static InputStream uncompressed(InputStream sent, String command) throws IOException {
+    public static InputStream withoutGzip(InputStream sent, String command) throws IOException {
+        return uncompressed(sent, (found, _) -> {
+            throw new TarFailure("the archive is compressed with " + found.program + ": unpack it first, as in `"
+                    + found.program + " -dc FILE | " + command + "`");
+        });
+    }
+
+    /** Reads the formats that Java's own library lacks. */
+    private interface OtherFormats {
+        InputStream open(Compression found, InputStream in) throws IOException;
+    }
+
+    private static InputStream uncompressed(InputStream sent, OtherFormats others) throws IOException {
         PushbackInputStream in = new PushbackInputStream(sent, MAX_MAGIC) {
             // The gzip reader calls this to see whether another member follows. Only reading can tell.
             @Override
             public int available() {
                 return 1;
             }
+
+            @Override
+            public void close() {}
         };
         byte[] start = in.readNBytes(MAX_MAGIC);
         in.unread(start);
@@ -56,9 +76,7 @@ public enum Compression {
         return switch (found) {
             case NONE -> in;
             case GZIP -> new GZIPInputStream(in, 1 << 16);
-            case ZSTD, XZ, BZIP2 ->
-                throw new TarFailure("the archive is compressed with " + found.program + ": unpack it first, as in `"
-                        + found.program + " -dc FILE | " + command + "`");
+            case ZSTD, XZ, BZIP2 -> others.open(found, in);
         };
     }
 

@@ -35,15 +35,14 @@ final class BuildContext {
         this.reserve = reserve;
     }
 
-    /** Unpacks a tar archive, which may be compressed with gzip. */
+    /** Unpacks a tar archive, which may be compressed. */
     void unpack(InputStream sent) throws IOException {
         Files.createDirectory(directory);
         var owner = new TreeWriter.Owner(
                 (int) Files.getAttribute(directory, "unix:uid"), (int) Files.getAttribute(directory, "unix:gid"));
-        try {
-            var archive = Compression.uncompressed(sent, "docker build -");
+        try (var archive = Compression.uncompressed(sent)) {
             new TreeWriter(directory, "/", Optional.of(owner), IdRange.HOST).write(archive, this::admit);
-            // The checksum of gzip follows the archive's padding.
+            // The compression's checksum follows the archive's padding.
             var _ = archive.readNBytes(MAX_TEXT_BYTES);
         } catch (IOException | MountFailure e) {
             throw invalid("cannot be unpacked: " + e.getMessage());

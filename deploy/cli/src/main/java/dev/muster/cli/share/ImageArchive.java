@@ -52,7 +52,7 @@ record ImageArchive(String title, TarFile files) implements AutoCloseable {
 
     static ImageArchive read(Console console, String title, InputStream stream) {
         try {
-            InputStream in = Compression.uncompressed(stream, "muster image share -i -");
+            InputStream in = Compression.withoutGzip(stream, "muster image share -i -");
             return new ImageArchive(
                     title, TarFile.open(TemporaryFile.write(console, in::transferTo), ArchiveReader.MAX_FILES));
         } catch (IOException failure) {

@@ -40,6 +40,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
     private static final String ARCHIVE = "application/x-tar";
     private static final String STATUS = "X-Docker-Container-Path-Stat";
     private static final int BUFFER_BYTES = 64 * 1024;
+    private static final int MAX_PADDING_BYTES = 1 << 20;
 
     /** One of the methods below. */
     interface Route {
@@ -122,14 +123,18 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
     void write(DockerRequest request) throws IOException {
         var path = path(request);
         try (var _ = Place.find(root(), path + "/.")
-                .orElseThrow(() -> new ContainerFailure(
-                        Kind.NOT_FOUND, "Could not find the directory " + path + " in container " + container.id()))) {
+                        .orElseThrow(() -> new ContainerFailure(
+                                Kind.NOT_FOUND,
+                                "Could not find the directory " + path + " in container " + container.id()));
+                var archive = unpacked(request.exchange().body())) {
             new TreeWriter(
                             root(),
                             path,
                             request.isOn("copyUIDGID") && hasUser() ? Optional.of(user()) : Optional.empty(),
                             IdRange.ofProcess(pid))
-                    .write(unpacked(request.exchange().body()));
+                    .write(archive);
+            // The compression's checksum follows the archive's padding.
+            var _ = archive.readNBytes(MAX_PADDING_BYTES);
             containers.events(container).publish("extract-to-dir");
             request.exchange().respond(200);
         } catch (MountFailure e) {
@@ -150,7 +155,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
 
     /** Clients may compress what they send. */
     private static InputStream unpacked(InputStream body) throws IOException {
-        return new BufferedInputStream(Compression.uncompressed(body, "docker cp - CONTAINER:PATH"), BUFFER_BYTES);
+        return new BufferedInputStream(Compression.uncompressed(body), BUFFER_BYTES);
     }
 
     /** Without one, the copies keep the owners that the archive names, as in Docker. */

@@ -50,13 +50,12 @@ public final class Upload implements AutoCloseable {
     /**
      * Reads the whole upload.
      *
-     * @param command the user's command that reads standard input, for advice
      * @throws IOException if the client disconnects or the disk fails
      */
-    public static Upload receive(InputStream sent, Path directory, String command) throws IOException {
+    public static Upload receive(InputStream sent, Path directory) throws IOException {
         Upload upload = new Upload(Files.createTempFile(directory, PREFIX, ".tar"));
-        try (OutputStream out = Files.newOutputStream(upload.file)) {
-            InputStream in = Compression.uncompressed(sent, command);
+        try (OutputStream out = Files.newOutputStream(upload.file);
+                InputStream in = Compression.uncompressed(sent)) {
             byte[] buffer = new byte[1 << 16];
             long unchecked = CHECK_BYTES;
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {

@@ -52,7 +52,7 @@ final class ImageImport {
     String take(InputStream sent, Optional<ImageReference> name, String message, List<String> changes)
             throws IOException, InterruptedException {
         ObjectNode configuration = configuration(message, changes);
-        try (Upload upload = Upload.receive(sent, directory, "muster image import -")) {
+        try (Upload upload = Upload.receive(sent, directory)) {
             // Refuse anything that is not an archive before storing it.
             upload.entries().close();
             String digest;

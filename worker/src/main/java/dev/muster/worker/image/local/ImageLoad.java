@@ -39,7 +39,7 @@ final class ImageLoad {
      * @return the names that they have now, or their ids if the archive gives them none
      */
     List<String> load(InputStream sent, PullProgress progress) throws IOException, InterruptedException {
-        try (Upload upload = Upload.receive(sent, directory, "muster image load");
+        try (Upload upload = Upload.receive(sent, directory);
                 TarFile archive = upload.entries()) {
             List<String> loaded = new ArrayList<>();
             var source = new ArchiveSource(archive, parts.store());
