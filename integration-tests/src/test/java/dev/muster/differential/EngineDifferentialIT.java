@@ -7,6 +7,7 @@ import dev.muster.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +53,34 @@ class EngineDifferentialIT {
         assertThat(cluster.type(1, "docker info --format '{{.DefaultRuntime}}'").ok())
                 .isEqualTo("runc");
         compare("containers.txt");
+    }
+
+    @Test
+    @Order(4)
+    void portsAreListedForIpv6OnceTheyAreOpenThere() {
+        cluster.type(1, "docker run -d --name six -p 7100:80 -p 127.0.0.1:7101:81 base busybox httpd -f -h /etc")
+                .ok();
+        assertThat(cluster.type(1, "docker port six 80").lines()).containsExactly("0.0.0.0:7100");
+
+        cluster.type(1, "ip address add 2001:db8:1::11/64 dev eth0 nodad").ok();
+        cluster.type(1, "timeout 120 sh -c 'until curl -fsm 2 http://[2001:db8:1::11]:7100/passwd; do sleep 1; done'")
+                .ok();
+
+        assertThat(cluster.type(1, "docker port six").lines())
+                .containsExactlyInAnyOrder("80/tcp -> 0.0.0.0:7100", "80/tcp -> [::]:7100", "81/tcp -> 127.0.0.1:7101");
+        assertThat(cluster.type(1, "muster ps").ok()).contains("0.0.0.0:7100->80/tcp, [::]:7100->80/tcp");
+    }
+
+    @Test
+    @Order(5)
+    void aCompressedArchiveWithoutItsEndIsRefusedWithTheReason() {
+        for (var command : List.of("cp - six:/tmp", "load", "import -", "build -")) {
+            var script = "docker export six | xz -0 | head -c -1 | DOCKER_BUILDKIT=0 docker " + command;
+            assertThat(cluster.type(1, script + " 2>&1; echo code $?").ok())
+                    .as(command)
+                    .contains("xz failed: ")
+                    .endsWith("code 1");
+        }
     }
 
     private void compare(String file) throws IOException {
