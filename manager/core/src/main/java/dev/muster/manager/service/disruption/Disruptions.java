@@ -192,19 +192,26 @@ public final class Disruptions {
         var text = last.text(state)
                 + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : "")
                 + (sharesNode(last, tasks.getFirst()) ? ". Both are on that node: drain it with --move-volumes" : "")
-                + override(slots.service, tasks.getFirst());
+                + advice(slots.service, last, tasks.getFirst());
         return Optional.of(new Wait(
                 text,
                 Collections.min(List.of(first.until(), now.plus(RECHECK))),
                 last.until().equals(Instant.MAX)));
     }
 
-    /** Any change of a service resumes its paused update, which without a limit would break all replicas at once. */
-    private String override(Service service, Task task) {
-        return ". To stop this one anyway: muster service replace " + SlotNames.of(state, task)
-                + (UpdateMessages.isPaused(service.getUpdateStatus())
-                        ? ""
-                        : ". To lift the limit: muster service update -d --update-parallelism 0 " + Names.of(service));
+    /** Without a limit, an update that fails would break all replicas at once. Any change of a service resumes a paused one. */
+    private String advice(Service service, Outage outage, Task task) {
+        var update = service.getUpdateStatus();
+        boolean failing = UpdateMessages.isOpen(update)
+                && outage.task().getRevision() == service.getRevision()
+                && outage.isFailure(state);
+        var text = ". To stop this one anyway: muster service replace " + SlotNames.of(state, task);
+        if (failing && !UpdateMessages.isRollback(update) && service.hasPreviousSpec()) {
+            return text + ". If the new version is the cause: muster service rollback " + Names.of(service);
+        }
+        return failing || UpdateMessages.isPaused(update)
+                ? text
+                : text + ". To lift the limit: muster service update -d --update-parallelism 0 " + Names.of(service);
     }
 
     /** Whether the wait cannot end while the task's node is drained. */

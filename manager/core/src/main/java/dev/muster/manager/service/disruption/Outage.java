@@ -182,6 +182,13 @@ record Outage(Task task, Kind kind, Instant until) {
         return Timestamps.instant(task.getMeta().getUpdatedAt());
     }
 
+    /** Whether its task fails, rather than waits for a node or starts for the first time. */
+    boolean isFailure(ClusterState state) {
+        return TaskStates.unhealthy(task)
+                || hasCrashed(task)
+                || state.task(task.getReplaces()).filter(Outage::hasCrashed).isPresent();
+    }
+
     /** Follows "waits for". */
     String text(ClusterState state) {
         var name = SlotNames.of(state, task);

@@ -239,7 +239,11 @@ class DisruptionsTest {
         cluster.run(MINUTES);
         quorum.drain(quorum.node("db", 3));
         cluster.run(MINUTES);
-        assertThat(quorum.waits()).singleElement().asString().endsWith("muster service replace db.3");
+        assertThat(quorum.waits())
+                .singleElement()
+                .asString()
+                .contains("muster service replace db.3")
+                .doesNotContain("parallelism");
 
         cluster.control()
                 .tasks()
@@ -249,6 +253,23 @@ class DisruptionsTest {
 
         assertThat(quorum.slots("db")).containsExactly(2L);
         assertThat(cluster.state().tasksByNode(quorum.node("db", 3)).values()).noneMatch(TaskStates::holds);
+    }
+
+    @Test
+    void aResumedUpdateThatStillFailsAdvisesARollback() {
+        storage.deploy(Quorum.members("db", 3));
+        quorum.keep("db", 2);
+        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.update("db", spec -> Specs.image(spec, "bad"));
+        cluster.run(MINUTES);
+
+        cluster.update("db", spec -> spec);
+        cluster.run(HOUR);
+        assertThat(quorum.waits()).singleElement().asString().endsWith("muster service rollback db");
+
+        cluster.rollBack("db");
+        cluster.run(MINUTES);
+        assertThat(images("db")).containsExactly("v1", "v1", "v1");
     }
 
     @Test
