@@ -179,6 +179,41 @@ class RecipesIT {
         });
     }
 
+    /** Follows the manual, with the backup of a replica. */
+    @Test
+    @Order(9)
+    void aDroppedTableComesBackFromABackup() {
+        var members = TaskView.running(cluster, "patroni_postgres").stream()
+                .collect(Collectors.partitioningBy(this::isPrimary));
+        var primary = members.get(true).getFirst();
+        var replica = members.get(false).getFirst();
+        var volume = "patroni_postgres-" + replica.slot();
+        exec(primary, "psql -c \"create table orders as select 'first order'\"");
+        Eventually.within(
+                BOUND,
+                () -> assertThat(exec(replica, "psql -Atc '\\dt orders'")).contains("orders|table"));
+        // The cluster no longer has the password of the web application's backups.
+        outside("rm -rf " + cluster.dir() + "/outside/backups");
+        try (var backups = new BackupServer(cluster)) {
+            backups.start();
+            type(1, backups.setTarget() + " && muster volume backup " + volume);
+            exec(primary, "psql -c 'drop table orders'");
+
+            type(1, "muster volume restore " + volume + " --as rescue");
+            type(
+                    1,
+                    "muster service create --name rescue --mount source=rescue,target=/var/lib/postgresql patroni:15 postgres -D /var/lib/postgresql/data");
+            Eventually.within(
+                    BOUND,
+                    () -> assertThat(exec(TaskView.running(cluster, "rescue").getFirst(), "pg_dump --table orders"))
+                            .contains("first order"));
+        }
+    }
+
+    private boolean isPrimary(TaskView member) {
+        return exec(member, "psql -Atc 'select pg_is_in_recovery()'").equals("f");
+    }
+
     private void replaceEtcdMember(TaskView lost) {
         var survivor = member(lost.service(), 1);
         var name = "etcd-" + lost.slot();
@@ -258,8 +293,7 @@ class RecipesIT {
     /** The worst case for a power cut: moves all other leaders to the host of PostgreSQL's primary, and returns that host. */
     private int gatherLeaders() {
         int host = TaskView.running(cluster, "patroni_postgres").stream()
-                .filter(task ->
-                        exec(task, "psql -Atc 'select pg_is_in_recovery()'").equals("f"))
+                .filter(this::isPrimary)
                 .findFirst()
                 .orElseThrow()
                 .host();
