@@ -30,6 +30,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,13 @@ final class UpdateRun {
         if (started.failedTooOften()) {
             return giveUp(started);
         }
+        var again = failedAgain(started, slots);
+        if (again.isPresent()) {
+            return pause(
+                    List.of(again.get()),
+                    (rollback ? "rollback" : "update") + " paused due to failure or early termination of task "
+                            + again.get());
+        }
         var obstacle = dirty.isEmpty() ? Optional.<Explained>empty() : Dependencies.obstacle(state, service);
         boolean more = beginSlots(started, dirty, obstacle.isPresent());
         var awaited = more ? obstacle : Optional.<Explained>empty();
@@ -132,6 +140,28 @@ final class UpdateRun {
                 .into(service.getUpdateStatus().toBuilder())
                 .build();
         return status.equals(service.getUpdateStatus()) ? decided() : write(status, service.getUpdateProgress());
+    }
+
+    /** A member that keeps failing in the new version, as after a resume. No further one can be stopped, and so none can fail. */
+    private Optional<String> failedAgain(StartedSlots started, Map<Slot, SlotTasks> slots) {
+        if (!Members.areIn(service) || !settings.watchesFailures() || !isHeldBack(slots.values())) {
+            return Optional.empty();
+        }
+        return slots.values().stream()
+                .filter(this::isDown)
+                .flatMap(slot -> slot.tasks().stream())
+                .filter(task -> TaskStates.failed(task) && task.getRevision() == service.getRevision())
+                .filter(task -> task.getRestarts().getInARow() > 0
+                        && RestartRule.ended(task).isAfter(started.startedAt()))
+                .map(Task::getId)
+                .findFirst();
+    }
+
+    private boolean isHeldBack(Collection<SlotTasks> slots) {
+        return slots.stream()
+                .flatMap(slot -> slot.living().stream())
+                .anyMatch(task ->
+                        StopFirst.waits(task) && disruptions.holding(task).isPresent());
     }
 
     /** Whether no task of the update has run, and the service goes on with old tasks or with further attempts. */
@@ -232,11 +262,7 @@ final class UpdateRun {
      * become healthy only together, but one that fails later keeps the version that is known to work.
      */
     private boolean repairs(StartedSlots started, List<SlotTasks> dirty) {
-        return (started.bySlot().isEmpty() && Members.areIn(service))
-                || dirty.stream()
-                        .flatMap(slot -> slot.living().stream())
-                        .anyMatch(task -> StopFirst.waits(task)
-                                && disruptions.holding(task).isPresent());
+        return (started.bySlot().isEmpty() && Members.areIn(service)) || isHeldBack(dirty);
     }
 
     /** Whether nothing runs in the slot, and nothing is about to run again. */
