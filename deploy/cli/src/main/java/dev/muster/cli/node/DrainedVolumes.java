@@ -28,7 +28,7 @@ final class DrainedVolumes {
                             MoveNodeVolumesRequest.newBuilder().setNode(nodeId).build()),
                     false);
         } catch (CommandFailure failure) {
-            throw new CommandFailure(failure.getMessage() + "\nThe node was not drained.");
+            throw new CommandFailure(failure.getMessage() + "\nThe node was not changed.");
         }
     }
 

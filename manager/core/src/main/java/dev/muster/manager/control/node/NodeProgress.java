@@ -163,7 +163,10 @@ final class NodeProgress {
         } else if (TaskStates.holds(task)) {
             var held = disruptions.holding(task);
             var text = held.map(wait -> wait.reason().text())
-                    .orElse(TaskStates.stopRequested(task) ? "is stopping" : "waits for its replacement");
+                    .orElse(
+                            TaskStates.stopRequested(task) || task.getSlot() == 0
+                                    ? "is stopping"
+                                    : "waits for its replacement");
             boolean unlimited = held.filter(Disruptions.Wait::unlimited).isPresent();
             waits.put(
                     slot,

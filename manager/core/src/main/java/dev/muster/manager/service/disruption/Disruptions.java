@@ -205,7 +205,8 @@ public final class Disruptions {
         boolean failing = UpdateMessages.isOpen(update)
                 && outage.task().getRevision() == service.getRevision()
                 && outage.isFailure(state);
-        var text = ". To stop this one anyway: muster service replace " + SlotNames.of(state, task);
+        var text = ". To stop this one anyway" + (Members.areIn(service) ? ", which may cost a quorum" : "")
+                + ": muster service replace " + SlotNames.of(state, task);
         if (failing && !UpdateMessages.isRollback(update) && service.hasPreviousSpec()) {
             return text + ". If the new version is the cause: muster service rollback " + Names.of(service);
         }

@@ -217,6 +217,6 @@ record Outage(Task task, Kind kind, Instant until) {
         if (node.getStatus().getState() != NodeState.NODE_READY) {
             return node.getStatus().getState() == NodeState.NODE_DOWN ? "down" : "not connected";
         }
-        return NodeEligibility.isDrained(node) ? "drained" : "paused";
+        return (NodeEligibility.isDrained(node) ? "drained" : "paused") + ": make it active again";
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -116,7 +117,8 @@ class DisruptionsTest {
 
         assertThat(quorum.waits())
                 .hasSize(2)
-                .allMatch(text -> text.startsWith("waits for db.1 to be healthy (" + first + " is drained)"));
+                .allMatch(text -> text.startsWith(
+                        "waits for db.1 to be healthy (" + first + " is drained: make it active again)"));
         assertThat(ServiceHealth.of(cluster.state(), cluster.service("db"), cluster.now())
                         .reason())
                 .contains(" The stop of db.2 waits for db.1 to be healthy")
@@ -256,7 +258,7 @@ class DisruptionsTest {
     }
 
     @Test
-    void aResumedUpdateThatStillFailsAdvisesARollback() {
+    void aResumedUpdateThatStillFailsPausesAgainAndAdvisesARollback() {
         storage.deploy(Quorum.members("db", 3));
         quorum.keep("db", 2);
         cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
@@ -266,6 +268,7 @@ class DisruptionsTest {
         cluster.update("db", spec -> spec);
         cluster.run(HOUR);
         assertThat(quorum.waits()).singleElement().asString().endsWith("muster service rollback db");
+        assertThat(cluster.service("db").getUpdateStatus().getState()).isEqualTo(UpdateStatus.State.PAUSED);
 
         cluster.rollBack("db");
         cluster.run(MINUTES);

@@ -6,6 +6,7 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.MoveNodeVolumesRequest;
+import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.SpreadVolumesRequest;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
@@ -37,7 +38,8 @@ class MemberMovesTest {
         assertThat(quorum.waits())
                 .singleElement()
                 .asString()
-                .contains("(node1 is drained). Both are on that node: drain it with --move-volumes");
+                .contains(
+                        "(node1 is drained: make it active again). Both are on that node: drain it with --move-volumes");
     }
 
     @Test
@@ -71,10 +73,23 @@ class MemberMovesTest {
         assertThat(status(backup)).isEqualTo("done");
         assertThat(status(move))
                 .isEqualTo("waiting for the replica db.1 to be healthy (" + drained
-                        + " is drained). To stop this one anyway: muster service replace db.2" + OVERRIDE);
+                        + " is drained: make it active again). To stop this one anyway, which may cost a quorum: muster service replace db.2"
+                        + OVERRIDE);
         quorum.activate(drained);
         IntStream.range(0, 3).forEach(_ -> storage.succeed());
         assertThat(status(move)).isEqualTo("done");
+    }
+
+    @Test
+    void theRestoreOfOneMemberWarnsWhileOthersRun() {
+        storage.deploy(Quorum.members("db", 3));
+        storage.calls.backup(BackupVolumeRequest.newBuilder().setName("db-1").build());
+        storage.succeed();
+
+        var begun = storage.calls.restore(
+                RestoreVolumeRequest.newBuilder().setName("db-1").build());
+
+        assertThat(begun.getWarningsList()).anyMatch(text -> text.startsWith("other members of db are running"));
     }
 
     private String status(String operation) {
