@@ -212,7 +212,8 @@ public final class Disruptions {
         }
         return failing || UpdateMessages.isPaused(update)
                 ? text
-                : text + ". To lift the limit: muster service update -d --update-parallelism 0 " + Names.of(service);
+                : text + ". To let all stop at once: muster service update -d --update-parallelism 0 "
+                        + Names.of(service);
     }
 
     /** Whether the wait cannot end while the task's node is drained. */

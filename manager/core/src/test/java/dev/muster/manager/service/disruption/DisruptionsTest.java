@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class DisruptionsTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MINUTES = Duration.ofMinutes(2);
-    private static final String OVERRIDE = ". To lift the limit: muster service update -d --update-parallelism 0 db";
+    private static final String OVERRIDE =
+            ". To let all stop at once: muster service update -d --update-parallelism 0 db";
 
     private final Simulation cluster = new Simulation(3);
     private final Quorum quorum = new Quorum(cluster);
