@@ -29,6 +29,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -51,7 +52,10 @@ record BrokenCluster(Simulation cluster) {
         cluster.create(Specs.image(shared, "app@" + DIGEST));
         createWaiting("db");
         breakAHost();
+        var members = StorageCluster.mounting(Specs.replicated("etcd", 2), "etcd-{{.Task.Slot}}", Map.of());
+        cluster.create(Specs.constrained(members.clone(), "node.id==node1"));
         cluster.run(MINUTE);
+        cluster.update("etcd", _ -> members);
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.nodeState("node3", NodeState.NODE_DOWN);
         var first = cluster.state().node("node1").orElseThrow().getStatus().getAddress();

@@ -150,6 +150,7 @@ class FixTargetsTest {
         assertThat(checkedFixes())
                 .containsEntry("data", "Back up now…")
                 .containsEntry("blog", "Check now")
+                .containsEntry("etcd", "Rebalance…")
                 .containsEntry("node2", "Clean up…")
                 .containsEntry("The cluster", "Promote a worker…");
         assertThat(page(UserRole.VIEWER, "/"))
