@@ -208,7 +208,7 @@ public final class Disruptions {
         var text = ". To stop this one anyway" + (Members.areIn(service) ? ", which may cost a quorum" : "")
                 + ": muster service replace " + SlotNames.of(state, task);
         if (failing && !UpdateMessages.isRollback(update) && service.hasPreviousSpec()) {
-            return text + ". If the new version is the cause: muster service rollback " + Names.of(service);
+            return ". If the new version is the cause: muster service rollback " + Names.of(service) + text;
         }
         return failing || UpdateMessages.isPaused(update)
                 ? text

@@ -268,7 +268,11 @@ class DisruptionsTest {
 
         cluster.update("db", spec -> spec);
         cluster.run(HOUR);
-        assertThat(quorum.waits()).singleElement().asString().endsWith("muster service rollback db");
+        assertThat(quorum.waits())
+                .singleElement()
+                .asString()
+                .containsSubsequence("muster service rollback db", "muster service replace")
+                .doesNotContain("parallelism");
         assertThat(cluster.service("db").getUpdateStatus().getState()).isEqualTo(UpdateStatus.State.PAUSED);
 
         cluster.rollBack("db");
