@@ -258,7 +258,7 @@ record AssignmentSet(
                 case PROXY -> proxy.put("", item.getProxy());
                 case VIRTUAL_HOST -> virtualHosts.put(item.getVirtualHost().getName(), item.getVirtualHost());
                 // An item from a newer manager. This version does not know it and ignores it.
-                case ITEM_NOT_SET -> {}
+                case LEASE, ITEM_NOT_SET -> {}
             }
         }
 
@@ -278,7 +278,7 @@ record AssignmentSet(
                 case SHARED_IMAGE -> sharedImages;
                 case PROXY -> proxy;
                 case VIRTUAL_HOST -> virtualHosts;
-                case UNRECOGNIZED -> new Part<>(Map.of());
+                case LEASE, UNRECOGNIZED -> new Part<>(Map.of());
             };
         }
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param placeless wanted tasks that were considered, and got no node or no address
  * @param awaitingNode tasks that are kept although their node is down
  * @param fenced tasks with a fence that have not ended
+ * @param leased tasks with a lease that have not ended
  * @param failing wanted tasks in whose slot others failed lately, by revision
  * @param loads the total load of the tasks assigned to each node
  */
@@ -47,6 +48,7 @@ record TaskIndex(
         PersistentMap<String, Task> placeless,
         PersistentMap<String, Task> awaitingNode,
         PersistentMap<String, Task> fenced,
+        PersistentMap<String, Task> leased,
         Index<String, Task> failing,
         PersistentMap<String, NodeLoad> loads) {
     static final TaskIndex EMPTY = new TaskIndex(
@@ -59,6 +61,7 @@ record TaskIndex(
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             Index.ofTexts(),
+            PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
@@ -113,6 +116,9 @@ record TaskIndex(
                 after != null && after.hasFence() && !TaskStates.ended(after)
                         ? fenced.plus(id, after)
                         : fenced.minus(id),
+                after != null && after.hasLease() && !TaskStates.ended(after)
+                        ? leased.plus(id, after)
+                        : leased.minus(id),
                 failing.with(id, failingRevision(before), failingRevision(after), after),
                 weigh(before, after, revisions));
     }

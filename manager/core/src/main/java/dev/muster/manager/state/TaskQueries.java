@@ -99,4 +99,9 @@ public final class TaskQueries {
     public Collection<Task> fencedTasks() {
         return index.fenced().values();
     }
+
+    /** Tasks with a lease that have not ended, by id. */
+    public Collection<Task> leasedTasks() {
+        return index.leased().values();
+    }
 }

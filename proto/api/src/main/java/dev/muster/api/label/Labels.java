@@ -24,6 +24,7 @@ public final class Labels {
             VolumeLabels.KEEP,
             VolumeLabels.MODE,
             VolumeLabels.STANDBY,
+            FailoverLabel.LABEL,
             VolumeLabels.MAY_START_EMPTY,
             IngressLabel.LABEL);
 

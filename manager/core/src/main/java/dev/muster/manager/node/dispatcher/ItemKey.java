@@ -35,6 +35,10 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
         return new ItemKey(AssignmentKey.Type.SHARED_IMAGE, digest);
     }
 
+    static ItemKey lease(String taskId) {
+        return new ItemKey(AssignmentKey.Type.LEASE, taskId);
+    }
+
     static ItemKey work(String id) {
         return new ItemKey(AssignmentKey.Type.STORAGE_WORK, id);
     }
@@ -67,6 +71,7 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
             case CSI_WORK ->
                 new ItemKey(AssignmentKey.Type.CSI_WORK, item.getCsiWork().getId());
             case SHARED_IMAGE -> sharedImage(item.getSharedImage().getDigest());
+            case LEASE -> lease(item.getLease().getTaskId());
             case PROXY -> PROXY;
             case VIRTUAL_HOST -> virtualHost(item.getVirtualHost().getName());
             case NETWORK -> network(item.getNetwork().getNetwork().getId());

@@ -11,6 +11,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HostAccess;
@@ -115,6 +116,9 @@ public record NodeFilter(
                 .filter(service -> UnhealthyLabel.keeps(service.getSpec()))
                 .isPresent()) {
             filters.add(version(UnhealthyLabel.LABEL.level(), "the label " + UnhealthyLabel.LABEL.key()));
+        }
+        if (FailoverLabel.guards(group.revision())) {
+            filters.add(version(FailoverLabel.LABEL.level(), "the label " + FailoverLabel.LABEL.key()));
         }
         if (PortAddresses.anyIn(group.ports())) {
             // An older node would open a port in host mode on all of its addresses.
