@@ -17,9 +17,9 @@ public final class FailoverLabel {
                     SERVICE,
                     FeatureLevel.V0_3_0,
                     ValueType.duration("0s", "720h"),
-                    "Fail over when the host is lost, if at most this much time of writes is lost",
+                    "Fail over when the host is lost, if that loses at most this much time of writes",
                     "5m")
-            .titled(LabelTopic.BACKUPS, "Fail over, losing at most")
+            .titled(LabelTopic.FAILOVER, "Fail over, losing at most")
             .withFlag()
             .unless((_, service) -> twoWriters(service));
 

@@ -8,6 +8,7 @@ public enum LabelTopic {
     SCALING,
     SCHEDULE,
     BACKUPS,
+    FAILOVER,
     PLACEMENT,
     OTHER
 }

@@ -24,24 +24,25 @@ final class DeclaredSettings {
     static List<Label<?>> labels(LabelTopic topic, List<ServiceSpec> kinds) {
         return Labels.ofServices()
                 .filter(label -> label.caption().topic() == topic)
-                .filter(label -> kinds.stream().anyMatch(kind -> label.isIn(kind) || suits(label, example(kind))))
+                .filter(label -> kinds.stream().anyMatch(kind -> label.isIn(kind) || suits(label, kind)))
                 .toList();
     }
 
-    private static boolean suits(Label<?> label, ServiceSpec example) {
-        return label.isIn(example) && label.problem(example).isEmpty();
+    /** Labels may need each other, or exclude each other. */
+    private static boolean suits(Label<?> label, ServiceSpec kind) {
+        return Stream.of(example(kind, LabelPlace.SERVICE.labels()), example(kind, List.of(label)))
+                .anyMatch(
+                        example -> label.isIn(example) && label.problem(example).isEmpty());
     }
 
-    /** Has what the form cannot change, and the examples of the labels that suit it, since labels may need each other. */
-    private static ServiceSpec example(ServiceSpec kind) {
+    /** Has what the form cannot change, and the examples of those of the labels that suit it. */
+    private static ServiceSpec example(ServiceSpec kind, List<Label<?>> labels) {
         var spec = kind.toBuilder().clearAnnotations().clearTask().clearEndpoint();
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .setImage("image:tag")
                 .setPrivileged(kind.getTask().getContainer().getPrivileged());
-        LabelPlace.SERVICE
-                .labels()
-                .forEach(label -> spec.getAnnotationsBuilder().putLabels(label.key(), label.example()));
+        labels.forEach(label -> spec.getAnnotationsBuilder().putLabels(label.key(), label.example()));
         var all = spec.build();
         Labels.ofServices()
                 .filter(label -> label.problem(all).isPresent())

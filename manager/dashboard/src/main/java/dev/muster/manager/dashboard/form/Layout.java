@@ -74,6 +74,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                         creates ? "This applies to jobs. The mode is under Container." : "",
                                         declared(LabelTopic.SCHEDULE).parts())),
                         backups(),
+                        failover(),
                         group(
                                 "environment",
                                 "Environment",
@@ -161,6 +162,15 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                     declared(LabelTopic.BACKUPS).parts()));
         }
         return new Group("backups", "Backups", "No backups", blocks);
+    }
+
+    private Group failover() {
+        var note = "Each local volume needs a standby copy. For shared storage, enter 0s.";
+        return group(
+                "failover",
+                "Failover",
+                "Off",
+                block(note, declared(LabelTopic.FAILOVER).parts()));
     }
 
     private Group placement() {
