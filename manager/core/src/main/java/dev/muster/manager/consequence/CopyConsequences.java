@@ -6,6 +6,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumePolicy;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.revision.SpecChange;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which volumes lose their backups or their standby copy. It reads the labels, because the records follow them only a
+ * Which volumes lose their backups or their standby copy, and which services their failover. It reads the labels, because the records follow them only a
  * moment later. Pure.
  */
 record CopyConsequences(ClusterState before, ClusterState after, List<ServiceChange> changes) {
@@ -66,6 +67,9 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
                         .orElseGet(() -> inForce(after, name));
                 found.addAll(between(change, name, recorded(before, name).orElse(policy), now));
             });
+            weakerFailover(change)
+                    .ifPresent(how -> found.add(
+                            change.loss(Consequence.Type.LESS_PROTECTED, change.name(), change.name() + how)));
         }
         return found;
     }
@@ -112,6 +116,20 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
             found.add(" gets a standby copy only every " + DurationText.exact(interval));
         }
         return found;
+    }
+
+    private static Optional<String> weakerFailover(ServiceChange change) {
+        var old = FailoverLabel.maxLoss(change.before().getSpec());
+        if (old.isEmpty() || change.removes()) {
+            return Optional.empty();
+        }
+        var now = FailoverLabel.maxLoss(change.after().getSpec());
+        if (now.isEmpty()) {
+            return Optional.of(" no longer fails over, and its task is not frozen when its host is cut off");
+        }
+        return now.filter(limit -> limit.compareTo(old.get()) > 0)
+                .map(limit -> " may lose " + DurationText.exact(limit) + " of writes in a failover, instead of "
+                        + DurationText.exact(old.get()));
     }
 
     /** Among the first hundred backups after a fixed time. */

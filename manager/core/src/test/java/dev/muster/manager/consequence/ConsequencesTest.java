@@ -46,6 +46,24 @@ class ConsequencesTest {
         return changes.appliedTo(ClusterState.EMPTY);
     }
 
+    private static List<Service> failingOver(String maxLoss) {
+        return List.of(service(
+                "db",
+                "",
+                maxLoss.isEmpty() ? "" : "annotations { labels { key: 'muster.failover' value: '" + maxLoss + "' } }"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            5m | "" | ! db no longer fails over, and its task is not frozen when its host is cut off
+            5m | 1h | ! db may lose 60 min of writes in a failover, instead of 5 min
+            5m | 1m | ""
+            "" | 5m | ""
+            """)
+    void failovers(String before, String after, String expected) {
+        assertThat(said(failingOver(before), failingOver(after))).isEqualTo(expected);
+    }
+
     private static String said(List<Service> before, List<Service> after) {
         return String.join(
                 "; ",

@@ -19,6 +19,7 @@ import dev.muster.manager.control.request.UndoneChanges;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.write.Writer;
+import dev.muster.manager.storage.FailoverWarnings;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.text.difference.Differences;
 import java.time.InstantSource;
@@ -197,6 +198,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.unmet(state, placement));
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
         warnings.addAll(VolumePolicies.warnings(state, spec));
+        warnings.addAll(FailoverWarnings.of(read, spec));
         warnings.addAll(LabelPlace.warnings(spec));
         warnings.addAll(EncryptedContents.warnings(state, spec));
         var given = read.service(after.getId())

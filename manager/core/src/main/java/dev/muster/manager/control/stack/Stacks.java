@@ -32,6 +32,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.write.Writer;
+import dev.muster.manager.storage.FailoverWarnings;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -136,6 +137,7 @@ public final class Stacks {
                 .flatMap(spec -> VolumePolicies.warnings(state, spec).stream())
                 .distinct()
                 .forEach(advice::add);
+        services.forEach(spec -> advice.addAll(FailoverWarnings.of(state, spec)));
         services.forEach(spec -> state.serviceNamed(Names.of(spec))
                 .flatMap(StoppedServices::note)
                 .ifPresent(advice::add));
