@@ -259,7 +259,7 @@ public final class WorkerNode implements AutoCloseable {
                         .mergeFrom(listeners.merged())
                         .mergeFrom(NodeDescriptions.devices(
                                 devices, agent.controllers().tasks()))
-                        .setListenPort(storage.transfers().advertisedPort())
+                        .mergeFrom(storage.describe())
                         .setNetwork(services.networks().describe())
                         .addAllVolumes(services.volumes().inventory().names())
                         .addAllPlugins(NodeDescriptions.plugins(services.volumes()))

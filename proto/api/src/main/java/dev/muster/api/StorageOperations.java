@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
 
 /** What the state of an operation on volumes means, and its words for users. Pure. */
 public final class StorageOperations {
+    private static final String FAILOVER = "-failover";
+
     private StorageOperations() {}
 
     /** The last backup of the data that the volume has now. One of a deleted volume of that name does not protect it. */
@@ -30,6 +32,16 @@ public final class StorageOperations {
         return operation.getType() == StorageOperation.Type.MOVE
                 || operation.getType() == StorageOperation.Type.RESTORE
                 || operation.getType() == StorageOperation.Type.PROMOTE;
+    }
+
+    /** The directory in which the old home of a failover sets its volumes aside. */
+    public static String asideOfFailover(StorageOperation promotion) {
+        return promotion.getMeta().getCreatedAt().getSeconds() + "-" + promotion.getId() + FAILOVER;
+    }
+
+    /** Whether the node keeps this directory for a week instead of a day: nobody was watching when its data was given up. */
+    public static boolean isOfFailover(String aside) {
+        return aside.endsWith(FAILOVER);
     }
 
     public static List<String> names(StorageOperation operation) {

@@ -3,6 +3,7 @@ package dev.muster.worker.storage;
 import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.RetireWork;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
@@ -245,7 +246,8 @@ final class Installer {
     }
 
     private static List<Rename> aside(String name, Path directory, Path place) {
-        LOG.log(Level.INFO, "the old data of volume {0} stays in {1} for a day", name, place);
+        var kept = StorageOperations.isOfFailover(place.getFileName().toString()) ? "week" : "day";
+        LOG.log(Level.INFO, "the old data of volume {0} stays in {1} for a {2}", name, place, kept);
         return List.of(new Rename(directory, place.resolve(name)));
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.NodeDescription;
 import dev.muster.api.PrepareWork;
 import dev.muster.api.StorageWork;
 import dev.muster.worker.container.Containers;
@@ -75,6 +76,14 @@ public final class NodeStorage implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "closed");
         }
+    }
+
+    /** Its part of the node's description. */
+    public NodeDescription describe() {
+        return NodeDescription.newBuilder()
+                .setListenPort(transfers.advertisedPort())
+                .setDataDir(String.valueOf(layout.volumes().toAbsolutePath().getParent()))
+                .build();
     }
 
     public TransferServer transfers() {

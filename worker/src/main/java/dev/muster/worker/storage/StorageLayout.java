@@ -126,7 +126,7 @@ public record StorageLayout(Path volumes) {
                         volume(name),
                         work.getInstall().getStandby() ? standby(name) : incoming(work.getOperationId(), name));
             case RETIRE -> List.of(work.getRetire().getStandby() ? standby(name) : volume(name));
-            case PREPARE, ADOPT, PRUNE, KIND_NOT_SET -> List.of();
+            case PREPARE, STANDBY, ADOPT, PRUNE, KIND_NOT_SET -> List.of();
         };
     }
 }

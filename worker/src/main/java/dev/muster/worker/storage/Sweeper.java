@@ -1,5 +1,6 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.StorageOperations;
 import dev.muster.host.ProgramFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,8 +29,10 @@ final class Sweeper {
     private static final Logger LOG = System.getLogger(Sweeper.class.getName());
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final Duration KEPT = Duration.ofDays(1);
-    /** A copy of this age has probably seen its host switched off, or a jump of the clock. */
-    private static final Duration OVERDUE = Duration.ofDays(7);
+    private static final Duration KEPT_AFTER_FAILOVER = Duration.ofDays(7);
+
+    /** A copy that has expired this long ago has probably seen its host switched off, or a jump of the clock. */
+    private static final Duration OVERDUE = Duration.ofDays(6);
 
     /** Between two steps of an operation, as while its tasks stop, a node has no work of it. */
     private static final Duration KEPT_INCOMING = Duration.ofMinutes(30);
@@ -81,7 +84,7 @@ final class Sweeper {
         var expired = new HashMap<Path, List<String>>();
         for (var entry : entries(layout.aside())) {
             var name = ASIDE.matcher(entry.getFileName().toString());
-            if (name.matches() && hasHadItsDay(entry, Instant.ofEpochSecond(Long.parseLong(name.group(1))), now)) {
+            if (name.matches() && hasHadItsTime(entry, Instant.ofEpochSecond(Long.parseLong(name.group(1))), now)) {
                 expired.put(
                         entry,
                         entries(entry).stream()
@@ -98,17 +101,23 @@ final class Sweeper {
         }
     }
 
-    /** An overdue copy gets a new day. The directory's modification time keeps its start across restarts. */
-    private static boolean hasHadItsDay(Path entry, Instant setAside, Instant now) {
-        var since = setAside.isBefore(now.minus(OVERDUE))
+    /**
+     * An overdue copy gets its time anew. The directory's modification time keeps the start across restarts. It is also
+     * the start after a failover, since the name has the time at which the node was still away.
+     */
+    private static boolean hasHadItsTime(Path entry, Instant named, Instant now) {
+        boolean failover = StorageOperations.isOfFailover(entry.getFileName().toString());
+        var expired = now.minus(failover ? KEPT_AFTER_FAILOVER : KEPT);
+        var overdue = expired.minus(OVERDUE);
+        var since = failover || named.isBefore(overdue)
                 ? Instant.ofEpochMilli(entry.toFile().lastModified())
-                : setAside;
-        if (since.isBefore(now.minus(OVERDUE))) {
+                : named;
+        if (since.isBefore(overdue)) {
             // If this fails, the copy stays.
             var _ = entry.toFile().setLastModified(now.toEpochMilli());
             return false;
         }
-        return since.isBefore(now.minus(KEPT));
+        return since.isBefore(expired);
     }
 
     private void sweepIncoming(Instant now) throws InterruptedException {

@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.InstallWork;
 import dev.muster.api.RetireWork;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TaskState;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -182,5 +184,26 @@ class InstallerTest {
         assertThat(layout.aside().resolve("1-1/db")).exists();
         sweeper.pass(later.plus(Duration.ofHours(25)));
         assertThat(layout.aside().resolve("1-1")).doesNotExist();
+    }
+
+    @Test
+    void theOldDataOfAFailoverStaysForAWeekFromTheNodesReturn() throws Exception {
+        var aside = StorageOperations.asideOfFailover(
+                StorageOperation.newBuilder().setId("op0").build());
+        var work = StorageLab.work("db").setRetire(RetireWork.getDefaultInstance());
+        work.getVolumesBuilder(0).setAside(aside);
+        assertThat(node.run(work)).isEmpty();
+        var place = layout.aside().resolve(aside);
+        var returned = Files.getLastModifiedTime(place).toInstant();
+        var sweeper = new Sweeper(layout, new StorageExecutor(layout), names -> names);
+
+        sweeper.pass(returned.plus(Duration.ofDays(7)).minusSeconds(1));
+        assertThat(place.resolve("db/_data")).isNotEmptyDirectory();
+        var jumped = returned.plus(Duration.ofDays(120));
+        sweeper.pass(jumped);
+        sweeper.pass(jumped.plus(Duration.ofDays(7)).minusSeconds(1));
+        assertThat(place).as("after a jump of the clock").exists();
+        sweeper.pass(jumped.plus(Duration.ofDays(7)).plusSeconds(1));
+        assertThat(place).doesNotExist();
     }
 }

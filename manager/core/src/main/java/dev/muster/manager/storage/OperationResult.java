@@ -148,7 +148,9 @@ record OperationResult(
             giveUpLostCompanions();
         }
         if (!operation.getFrom().equals(to)) {
-            var aside = left.map(StandbyCopy::getAside).orElse("");
+            var aside = operation.hasMaxLoss()
+                    ? StorageOperations.asideOfFailover(operation)
+                    : left.map(StandbyCopy::getAside).orElse("");
             retire(
                     operation.getVolumesList().stream()
                             .map(one -> one.toBuilder().setAside(aside).build())
