@@ -12,6 +12,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.bridge.BridgeNetwork;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.host.HostSide;
+import dev.muster.net.lease.LeaseLink;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
@@ -20,6 +21,7 @@ import dev.muster.net.overlay.LocalNetwork;
 import dev.muster.net.overlay.LocalNetworks;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.LeaseTables;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.preflight.Preflight;
 import dev.muster.net.repair.OverlayException;
@@ -35,6 +37,7 @@ import dev.muster.net.sandbox.SandboxSpec;
 import dev.muster.net.sandbox.Sandboxes;
 import dev.muster.net.tunnel.Tunnels;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +67,7 @@ public final class Overlay implements SandboxNetwork {
     private final LocalNetworks networks;
     private final Sandboxes sandboxes;
     private final SandboxListeners listeners;
-
+    private final LeaseLink leases;
     private final PeriodicChecks checks;
     private final RepairLoop repairLoop;
     private final HostProbes probes;
@@ -93,12 +96,11 @@ public final class Overlay implements SandboxNetwork {
         this.tunnels = new Tunnels(hostEnd, pins, clock, random);
         this.networks = new LocalNetworks(config, pins, hostEnd, tunnels);
         this.listeners = new SandboxListeners(pins);
-
+        this.leases = new LeaseLink(pins, host, config.underlay());
         this.repairLoop = new RepairLoop(lock, nanoClock, this::round, problems);
         this.probes = new HostProbes(hostNamespace, host.links().ingressLink(), this::hostsChanged);
-
         this.sandboxes = new Sandboxes(config, host, networks, resolver, losses);
-        this.checks = new PeriodicChecks(host, tunnels, networks, sandboxes);
+        this.checks = new PeriodicChecks(host, tunnels, networks, sandboxes, leases);
     }
 
     /**
@@ -148,6 +150,11 @@ public final class Overlay implements SandboxNetwork {
         });
     }
 
+    @Override
+    public Optional<Path> programLeases(LeaseTables tables) {
+        return underLock(() -> translated(() -> leases.program(tables)));
+    }
+
     private List<NodeProblem> enforce() {
         var found = new ArrayList<NodeProblem>();
         var silent = probes.silent();
@@ -157,6 +164,7 @@ public final class Overlay implements SandboxNetwork {
         var desired = indexed.byId();
         var attached = sandboxes.attachments();
         networks.drop(desired, attached, found);
+        attempt(found, PeriodicChecks.LEASES, () -> leases.yieldTo(desired.values()));
         attempt(found, LocalNetworks.encryption(desired.values()), () -> networks.encrypt(desired));
         for (var network : desired.values()) {
             attempt(found, Part.ofNetwork(network), () -> networks.program(network, attached));
@@ -169,7 +177,7 @@ public final class Overlay implements SandboxNetwork {
                 () -> host.program(networks.ingress(), networks.peers(), networks.anyEncrypted()));
         networks.endLostStreams(silent, found);
         if (networks.takeNeedCheck() || !programmed) {
-            check(found);
+            checks.run(found);
         }
         sandboxes.updateEntries(found);
         programmed = true;
@@ -247,14 +255,8 @@ public final class Overlay implements SandboxNetwork {
     void check() {
         locked(() -> {
             followLink();
-            check(new ArrayList<>());
+            checks.run(new ArrayList<>());
         });
-    }
-
-    private void check(List<NodeProblem> found) {
-        checks.all()
-                .forEach(check ->
-                        attempt(found, check.part(), () -> check.repair().run()));
     }
 
     @Override
@@ -370,7 +372,7 @@ public final class Overlay implements SandboxNetwork {
             closed = true;
             probes.close();
             repairLoop.close();
-
+            leases.close();
             listeners.close();
             networks.close();
             tunnels.close();
@@ -379,10 +381,7 @@ public final class Overlay implements SandboxNetwork {
         });
     }
 
-    /**
-     * Lists what the host lacks, after trying to load kernel modules. Empty if the host is
-     * ready.
-     */
+    /** Lists what the host lacks, after trying to load kernel modules. Empty if the host is ready. */
     public static List<PreflightFinding> preflight(OverlayConfig config) {
         return Preflight.of(config);
     }

@@ -4,6 +4,7 @@ import static dev.muster.net.repair.KernelErrors.translated;
 
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.host.HostSide;
+import dev.muster.net.link.LeaseNamespace;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.overlay.LocalNetwork;
 import dev.muster.net.sandbox.SandboxRecords;
@@ -21,6 +22,7 @@ final class Removal {
             }
             var pins = new NamespacePins(config.pins());
             LocalNetwork.pinned(pins).forEach(id -> LocalNetwork.remove(pins, id));
+            LeaseNamespace.remove(pins);
             Tunnels.destroy(config.runDir(), pins);
             pins.destroy();
             new SandboxRecords(config.runDir()).destroy();

@@ -7,11 +7,13 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.LeaseTables;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.net.sandbox.Sandbox;
 import dev.muster.net.sandbox.SandboxSpec;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,14 @@ public interface SandboxNetwork extends AutoCloseable {
      * @throws OverlayException if the kernel refuses a part; the rest is in force, and the next call tries again
      */
     void program(OverlayTables tables);
+
+    /**
+     * Applies this node's part in leases. On return, it answers at no other address than the granted ones. Call it
+     * before the first {@link #program}, which would otherwise close the tunnel port to the leases' hosts.
+     *
+     * @return the pin of the namespace in which guards run; empty if the node takes no part
+     */
+    Optional<Path> programLeases(LeaseTables tables);
 
     /**
      * Gives a container its network; for an id that has one already, returns it without touching it.

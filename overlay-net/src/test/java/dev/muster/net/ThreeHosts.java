@@ -121,8 +121,11 @@ public final class ThreeHosts implements AutoCloseable {
     }
 
     Overlay open(String host) {
-        var overlay =
-                Overlay.open(config(host), resolvers.get(host), () -> now, System::nanoTime, new SplittableRandom());
+        return open(host, config(host));
+    }
+
+    Overlay open(String host, OverlayConfig config) {
+        var overlay = Overlay.open(config, resolvers.get(host), () -> now, System::nanoTime, new SplittableRandom());
         overlays.put(host, overlay);
         return overlay;
     }

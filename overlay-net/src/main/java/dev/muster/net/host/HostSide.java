@@ -72,6 +72,7 @@ public final class HostSide implements AutoCloseable {
     private @Nullable LocalNetwork ingress;
 
     private SortedSet<Ipv4> peers = new TreeSet<>();
+    private Set<Ipv4> leasePeers = Set.of();
     private Set<Integer> daemonPorts = Set.of();
     private boolean encrypts;
     private Set<HostTable.Target> closed = Set.of();
@@ -242,6 +243,14 @@ public final class HostSide implements AutoCloseable {
         });
     }
 
+    /** Also lets these hosts send to the tunnel port. They need not share a network with this one. */
+    public void leasePeers(Set<Ipv4> hosts) {
+        if (!hosts.equals(leasePeers)) {
+            leasePeers = hosts;
+            apply();
+        }
+    }
+
     /** Reserves the TCP ports on which other nodes reach this daemon, in addition to the tunnel port. */
     public void reserve(Set<Integer> tcpPorts) {
         if (!tcpPorts.equals(daemonPorts)) {
@@ -350,7 +359,9 @@ public final class HostSide implements AutoCloseable {
         var untracked = Optional.of(underlay).filter(_ -> !tracking.needed());
         var frame =
                 new HostTable.Frame(links.egressLink(), egress.gateway(), links.ingressLink(), tunnelPort, untracked);
-        var state = new HostTable.State(frame, peers, mesh, open, addressed, closed, linked);
+        var senders = new TreeSet<>(peers);
+        senders.addAll(leasePeers);
+        var state = new HostTable.State(frame, senders, mesh, open, addressed, closed, linked);
         boolean rewritten = table.apply(state);
         var network = Optional.ofNullable(ingress);
         var wanted = new Ipv6Ports.Wanted(

@@ -116,6 +116,10 @@ public final class Links {
                                         .portAttribute(IFLA_VXLAN_PORT, port)));
     }
 
+    static NetlinkRequest withMac(NetlinkRequest link, Mac mac) {
+        return link.attribute(IFLA_ADDRESS, mac.octets());
+    }
+
     /** Creates a WireGuard link. Its socket stays in the namespace that receives the request. */
     static NetlinkRequest wireguard(String name) {
         return new NetlinkRequest("create WireGuard link " + name, RTM_NEWLINK, NLM_F_CREATE | NLM_F_EXCL)

@@ -9,8 +9,11 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Requests about the location of addresses: neighbours ({@code ip neighbour}: address → hardware address) and
@@ -86,6 +89,14 @@ final class Neighbours {
                 .attribute(NDA_DST, host.octets());
     }
 
+    /** On a vxlan device without a bridge: sends the frames for a host's own hardware address to that host. */
+    static NetlinkRequest toHost(int vxlan, Ipv4 host) {
+        return new NetlinkRequest("forward to host " + host, RTM_NEWNEIGH, REPLACE)
+                .neighbour(BRIDGE, vxlan, NUD_STATIC, NTF_SELF)
+                .attribute(NDA_LLADDR, new Mac(host).octets())
+                .attribute(NDA_DST, host.octets());
+    }
+
     static NetlinkRequest removeFromPort(int port, Ipv4 address) {
         return forget(port, address, NTF_MASTER);
     }
@@ -112,12 +123,26 @@ final class Neighbours {
         return list("list IPv6 neighbours", INET6, socket, index);
     }
 
+    /** The permanent neighbours of a link that have hardware addresses of ours. */
+    static Map<Ipv4, Mac> macs(NetlinkSocket socket, int index) {
+        var macs = new HashMap<Ipv4, Mac>();
+        permanent("list neighbours", INET, socket, index)
+                .forEach(reply -> reply.bytes(NDA_LLADDR)
+                        .filter(Mac::isOurs)
+                        .ifPresent(mac -> macs.put(Ipv4.of(reply.bytes(NDA_DST).orElseThrow()), Mac.of(mac))));
+        return macs;
+    }
+
     private static List<byte[]> list(String what, int family, NetlinkSocket socket, int index) {
-        var request = new NetlinkRequest(what, RTM_GETNEIGH, 0).neighbour(family, 0, 0, 0);
-        return socket.dump(request, NDMSG).stream()
-                .filter(reply -> reply.intAt(4) == index && (reply.shortAt(8) & NUD_PERMANENT) != 0)
+        return permanent(what, family, socket, index)
                 .flatMap(reply -> reply.bytes(NDA_DST).stream())
                 .toList();
+    }
+
+    private static Stream<NetlinkReply> permanent(String what, int family, NetlinkSocket socket, int index) {
+        var request = new NetlinkRequest(what, RTM_GETNEIGH, 0).neighbour(family, 0, 0, 0);
+        return socket.dump(request, NDMSG).stream()
+                .filter(reply -> reply.intAt(4) == index && (reply.shortAt(8) & NUD_PERMANENT) != 0);
     }
 
     /** The forwarding entries for hardware addresses of ours. */

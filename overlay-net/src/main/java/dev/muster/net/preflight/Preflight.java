@@ -16,6 +16,7 @@ import dev.muster.net.lb.Nftables;
 import dev.muster.net.lb.NftablesProbe;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.KernelException;
+import dev.muster.net.link.LeaseNamespace;
 import dev.muster.net.link.LinkKind;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
@@ -197,9 +198,11 @@ public final class Preflight {
         preflight.findings.forEach(PreflightFinding::throwIfFatal);
     }
 
-    /** If this host already has overlay networks, their own devices use the port. */
+    /** If this host already has overlay networks or leases, their own devices use the port. */
     private boolean portIsTaken(NetworkNamespace host) {
-        return LocalNetwork.pinned(new NamespacePins(config.pins())).isEmpty()
+        var pins = new NamespacePins(config.pins());
+        return LocalNetwork.pinned(pins).isEmpty()
+                && !LeaseNamespace.exists(pins)
                 && host.call(() -> PortChoice.free(PortProtocol.PROTOCOL_UDP, config.vxlanPort()))
                         .isEmpty();
     }

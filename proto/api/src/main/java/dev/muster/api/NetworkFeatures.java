@@ -8,6 +8,9 @@ public final class NetworkFeatures {
     /** The driver option that chooses the VXLAN identifier. Docker has one for each subnet; the first applies. */
     public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
 
+    /** The VXLAN identifier of the leases for failovers. Networks get theirs from 4096 on, unless users choose one. */
+    public static final int LEASE_VNI = 3977;
+
     /** The driver option that asks for encryption. As in Docker, it does so with any value. */
     public static final String ENCRYPTED = "encrypted";
 

@@ -10,6 +10,7 @@ import dev.muster.net.OverlayTables;
 import dev.muster.net.SandboxNetwork;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.LeaseTables;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.net.sandbox.Sandbox;
@@ -28,6 +29,7 @@ import java.util.function.BiConsumer;
 public final class FakeNetwork implements SandboxNetwork {
     private final Map<String, SandboxSpec> attached = new ConcurrentHashMap<>();
     private final List<OverlayTables> programmed = new CopyOnWriteArrayList<>();
+    private volatile LeaseTables leases = LeaseTables.NONE;
     private volatile Runnable afterProgram = () -> {};
     private volatile Optional<OverlayException> refusal = Optional.empty();
     private volatile Set<Integer> reserved = Set.of();
@@ -88,6 +90,19 @@ public final class FakeNetwork implements SandboxNetwork {
         });
         programmed.add(tables);
         afterProgram.run();
+    }
+
+    @Override
+    public Optional<Path> programLeases(LeaseTables tables) {
+        refusal.ifPresent(failure -> {
+            throw failure;
+        });
+        leases = tables;
+        return Optional.of(Path.of("/proc/self/ns/net")).filter(_ -> tables.takesPart());
+    }
+
+    public LeaseTables leases() {
+        return leases;
     }
 
     @Override

@@ -93,6 +93,10 @@ public final class Networks {
                 .ifPresent(vni -> {
                     throw ControlFailure.precondition("another network has the VXLAN identifier " + vni);
                 });
+        if (NetworkFeatures.vni(spec).equals(Optional.of(NetworkFeatures.LEASE_VNI))) {
+            throw ControlFailure.precondition("the VXLAN identifier " + NetworkFeatures.LEASE_VNI
+                    + " is reserved for failovers: choose another one");
+        }
         overlap(state, spec.getIpam()).ifPresent(overlap -> {
             throw ControlFailure.precondition(overlap);
         });
