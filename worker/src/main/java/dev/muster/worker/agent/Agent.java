@@ -6,6 +6,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.LeaseReport;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeProblem;
@@ -20,6 +21,7 @@ import dev.muster.net.OverlayTables;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.journal.Journal;
+import dev.muster.worker.lease.NodeLeases;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.task.AssignedTask;
@@ -59,6 +61,7 @@ public final class Agent implements AutoCloseable {
     private final LogShipper logs;
     private final CallServer calls = new CallServer();
     private final AssignmentApplier applier;
+    private final NodeLeases leases;
     private final TaskListener listener = new Listener();
     private final Semaphore descriptionChanges = new Semaphore(0);
     private final StateLock lock = new StateLock();
@@ -95,6 +98,7 @@ public final class Agent implements AutoCloseable {
         this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
         this.applier = new AssignmentApplier(
                 node.journal(), controllers, node.networks(), networks, node.proxy(), logs::tasksChanged);
+        this.leases = new NodeLeases(node.journal(), node.networks(), node.nanoClock(), descriptionChanges::release);
         var volumeAnswers = new VolumeAnswers(volumes, tasks);
         calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
@@ -152,11 +156,14 @@ public final class Agent implements AutoCloseable {
         var messages = new ArrayList<AssignmentsMessage>();
         node.journal().tasks().ifPresent(messages::add);
         node.journal().networks().ifPresent(messages::add);
+        node.journal().leases().ifPresent(messages::add);
         var set = memory.remember(messages, node.journal().session());
         var session = memory.session();
         applier.settings(ManagerConnection.settings(session), session.getDefaultLogDriver());
         node.networks().closeToContainers(UserEndpoints.closed(session.getManagersList()));
+        leases.resume(set.leases());
         applier.start(set);
+        leases.start();
         node.addresses().resume(session);
     }
 
@@ -183,6 +190,7 @@ public final class Agent implements AutoCloseable {
             var parts = new ManagerConnection.Parts(
                     memory,
                     applier,
+                    leases,
                     outbox,
                     logs,
                     calls,
@@ -205,8 +213,13 @@ public final class Agent implements AutoCloseable {
             refusal.ifPresent(
                     why -> problems.add(NodeProblem.newBuilder().setMessage(why).build()));
         }
+        leases.problem().ifPresent(problems::add);
         var described = description.get().toBuilder().addAllProblems(applier.problems(problems, sessionFile.retry()));
         node.proxy().status().ifPresent(described::setProxy);
+        var report = leases.report();
+        if (!report.equals(LeaseReport.getDefaultInstance())) {
+            described.setLeases(report);
+        }
         config.conflict().get().ifPresent(described::setAddressConflict);
         return described.addAllFloatingAddresses(node.addresses().reports()).build();
     }
@@ -301,6 +314,7 @@ public final class Agent implements AutoCloseable {
     public void close() {
         disconnect();
         applier.close();
+        leases.close();
         node.addresses().stop();
         node.proxy().stop();
         storage.forget();

@@ -11,6 +11,7 @@ import dev.muster.api.CsiWork;
 import dev.muster.api.Driver;
 import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
+import dev.muster.api.LeaseGrant;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkEndpoint;
@@ -21,9 +22,12 @@ import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
+import dev.muster.api.TaskLease;
 import dev.muster.api.TaskStates;
 import dev.muster.api.VirtualHost;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.net.OverlayTables;
+import dev.muster.worker.lease.AssignedLeases;
 import dev.muster.worker.route.Routes;
 import dev.muster.worker.task.AssignedTask;
 import java.util.ArrayList;
@@ -48,6 +52,7 @@ import java.util.function.Function;
  * @param proxy at most one, with an empty key
  * @param virtualHosts by name; they hold keys, and are not in the journal
  * @param sharedImages the manifest or index of each, by digest
+ * @param grants by task id
  */
 record AssignmentSet(
         Map<String, Task> tasks,
@@ -63,10 +68,11 @@ record AssignmentSet(
         Map<String, CsiWork> csiWorks,
         Map<String, ProxySettings> proxy,
         Map<String, VirtualHost> virtualHosts,
-        Map<String, Blob> sharedImages) {
+        Map<String, Blob> sharedImages,
+        Map<String, LeaseGrant> grants) {
     static final AssignmentSet EMPTY = new AssignmentSet(
             Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(),
-            Map.of(), Map.of(), Map.of(), Map.of());
+            Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
@@ -126,6 +132,18 @@ record AssignmentSet(
         var overlays = new TreeMap<>(networks);
         overlays.values().removeIf(assignment -> !isOverlay(assignment));
         return new OverlayTables(overlays, peers.values(), endpoints.values(), services.values());
+    }
+
+    /** This node's part in leases. */
+    AssignedLeases leases() {
+        var guarded = new TreeMap<String, TaskLease>();
+        tasks.forEach((id, task) -> {
+            var revision = revisions.get(Ids.revision(task));
+            if (revision != null && FailoverLabel.guards(revision) && !TaskStates.ended(task)) {
+                guarded.put(id, task.getLease());
+            }
+        });
+        return new AssignedLeases(grants, guarded);
     }
 
     /** Empty if this node serves no routes. */
@@ -221,6 +239,7 @@ record AssignmentSet(
         private final Part<ProxySettings> proxy = new Part<>(proxy());
         private final Part<VirtualHost> virtualHosts = new Part<>(virtualHosts());
         private final Part<Blob> sharedImages = new Part<>(sharedImages());
+        private final Part<LeaseGrant> grants = new Part<>(grants());
 
         void apply(AssignmentChange change) {
             switch (change.getChangeCase()) {
@@ -257,8 +276,9 @@ record AssignmentSet(
                 case SHARED_IMAGE -> sharedImages.put(item.getSharedImage().getDigest(), item.getSharedImage());
                 case PROXY -> proxy.put("", item.getProxy());
                 case VIRTUAL_HOST -> virtualHosts.put(item.getVirtualHost().getName(), item.getVirtualHost());
+                case LEASE -> grants.put(item.getLease().getTaskId(), item.getLease());
                 // An item from a newer manager. This version does not know it and ignores it.
-                case LEASE, ITEM_NOT_SET -> {}
+                case ITEM_NOT_SET -> {}
             }
         }
 
@@ -278,7 +298,8 @@ record AssignmentSet(
                 case SHARED_IMAGE -> sharedImages;
                 case PROXY -> proxy;
                 case VIRTUAL_HOST -> virtualHosts;
-                case LEASE, UNRECOGNIZED -> new Part<>(Map.of());
+                case LEASE -> grants;
+                case UNRECOGNIZED -> new Part<>(Map.of());
             };
         }
 
@@ -297,7 +318,8 @@ record AssignmentSet(
                     csiWorks.finish(),
                     proxy.finish(),
                     virtualHosts.finish(),
-                    sharedImages.finish());
+                    sharedImages.finish(),
+                    grants.finish());
         }
     }
 

@@ -9,6 +9,7 @@ import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.journal.JournalFailure;
+import dev.muster.worker.lease.NodeLeases;
 import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.task.NodeServices;
 import java.lang.System.Logger;
@@ -48,6 +49,7 @@ final class ManagerConnection {
     record Parts(
             LastClusterState memory,
             AssignmentApplier applier,
+            NodeLeases leases,
             StatusOutbox outbox,
             LogShipper logs,
             CallServer calls,
@@ -209,6 +211,7 @@ final class ManagerConnection {
         }
         parts.memory().forget().ifPresent(nothing -> {
             LOG.log(Level.WARNING, "{0}: stopping its tasks", why);
+            parts.leases().assign(nothing.leases(), Generation.getDefaultInstance());
             parts.applier()
                     .offer(new AssignmentApplier.Target(nothing, Generation.getDefaultInstance(), _ -> {}, true));
         });
@@ -303,6 +306,7 @@ final class ManagerConnection {
             parts.node().addresses().portsInForce();
             acknowledgement.applied(applied);
         };
+        parts.leases().assign(next.get().leases(), generation);
         parts.applier().offer(new AssignmentApplier.Target(next.get(), generation, inForce, complete));
         parts.storage().assign(next.get().works());
         parts.node().csi().assign(next.get().csiWorks());

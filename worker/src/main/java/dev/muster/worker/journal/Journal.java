@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The worker's persistent state, in one directory: {@code tasks} and {@code networks}, each a whole set of assignments;
- * {@code session}, the last manager's description of the cluster; {@code status/TASK}. One writer of the first three;
- * any thread for statuses, one at a time per task.
+ * The worker's persistent state, in one directory: {@code tasks}, {@code networks} and {@code leases}, each a whole set
+ * of assignments; {@code session}, the last manager's description of the cluster; {@code status/TASK}. One writer for
+ * each file.
  *
  * <p>Tasks and networks are two files because they change at different times: endpoint tables with every task of the
  * cluster's networks, this node's tasks only with its own.
@@ -40,12 +40,14 @@ public final class Journal {
     private final Path statuses;
     private final CheckedFile tasks;
     private final CheckedFile networks;
+    private final CheckedFile leases;
     private final CheckedFile session;
 
     private Journal(Path directory) {
         this.statuses = directory.resolve("status");
         this.tasks = new CheckedFile(directory.resolve("tasks"));
         this.networks = new CheckedFile(directory.resolve("networks"));
+        this.leases = new CheckedFile(directory.resolve("leases"));
         this.session = new CheckedFile(directory.resolve("session"));
     }
 
@@ -70,6 +72,15 @@ public final class Journal {
     /** The networks, peers, endpoints and services; durable on return. */
     public void saveNetworks(AssignmentsMessage set) {
         networks.replace(withoutSecrets(set).toByteArray());
+    }
+
+    /** What this node grants or revokes as a witness; durable on return. */
+    public void saveLeases(AssignmentsMessage set) {
+        leases.replace(withoutSecrets(set).toByteArray());
+    }
+
+    public Optional<AssignmentsMessage> leases() {
+        return read(leases, AssignmentsMessage.parser());
     }
 
     public Optional<AssignmentsMessage> tasks() {
@@ -127,6 +138,7 @@ public final class Journal {
     public void clear() {
         tasks.delete();
         networks.delete();
+        leases.delete();
         session.delete();
         statuses().keySet().forEach(this::deleteStatus);
     }
@@ -149,7 +161,7 @@ public final class Journal {
                 case REVISION ->
                     kept.addChanges(AssignmentChange.newBuilder()
                             .setSet(Assignment.newBuilder().setRevision(withoutCredentials(item.getRevision()))));
-                case TASK, CONFIG, NETWORK, PEER, ENDPOINT, SERVICE, SHARED_IMAGE -> kept.addChanges(change);
+                case TASK, CONFIG, NETWORK, PEER, ENDPOINT, SERVICE, SHARED_IMAGE, LEASE -> kept.addChanges(change);
                 case ITEM_NOT_SET -> throw new IllegalArgumentException("a change sets no item: " + change);
             }
         }

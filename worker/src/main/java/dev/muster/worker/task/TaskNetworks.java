@@ -13,6 +13,8 @@ import dev.muster.host.DurationText;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.SandboxNetwork;
 import dev.muster.net.plan.HostRoutes;
+import dev.muster.net.plan.LeaseTables;
+import dev.muster.net.repair.OverlayException;
 import dev.muster.net.repair.PreflightFinding;
 import dev.muster.net.sandbox.Sandbox;
 import dev.muster.net.sandbox.SandboxSpec;
@@ -20,6 +22,7 @@ import dev.muster.worker.lock.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +61,8 @@ public final class TaskNetworks {
     private final LocalNetworks local = new LocalNetworks();
     private Set<Integer> reserved = Set.of();
     private Set<InetSocketAddress> closed = Set.of();
+    private LeaseTables leases = LeaseTables.NONE;
+    private volatile Optional<Path> leaseNamespace = Optional.empty();
     private volatile String dataPathAddress = "";
     private volatile BiConsumer<String, String> lost = (id, why) -> {};
 
@@ -66,6 +71,12 @@ public final class TaskNetworks {
         next.reserve(lock.read(() -> reserved));
         next.whenLost((id, why) -> lost.accept(id, why));
         next.define(LocalNetworks.usable(local.all()));
+        try {
+            leaseNamespace = next.programLeases(lock.read(() -> leases));
+        } catch (OverlayException e) {
+            // The network's own checks try again, and report it. Tasks need their networks now.
+            LOG.log(Level.DEBUG, "the leases are not in force: {0}", e.getMessage());
+        }
         swap(next);
         next.closeToContainers(lock.read(() -> closed));
         List<String> left;
@@ -117,6 +128,24 @@ public final class TaskNetworks {
         current().ifPresent(network -> network.closeToContainers(endpoints));
     }
 
+    /**
+     * Applies this node's part in leases, in this network and in later ones. Call it from one thread only.
+     *
+     * @return false if no network is in place
+     * @throws OverlayException if the kernel refuses
+     */
+    public boolean programLeases(LeaseTables tables) {
+        lock.update(() -> leases = tables);
+        var target = current();
+        target.ifPresent(network -> leaseNamespace = network.programLeases(tables));
+        return target.isPresent();
+    }
+
+    /** The pin of the network namespace in which guards run. It comes a moment after a guarded task is assigned. */
+    public Optional<Path> leaseNamespace() {
+        return leaseNamespace;
+    }
+
     /** Closes the current network. Attachments wait for the next one. */
     public void close() {
         swap(null);
@@ -166,7 +195,7 @@ public final class TaskNetworks {
     /**
      * Programs the tables, then wakes the tasks that wait for their networks. Call it from one thread only.
      *
-     * @throws dev.muster.net.repair.OverlayException if part of it is refused; the rest is in force
+     * @throws OverlayException if part of it is refused; the rest is in force
      */
     public void program(OverlayTables tables) {
         var target = current();
