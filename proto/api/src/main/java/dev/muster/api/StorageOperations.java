@@ -58,7 +58,10 @@ public final class StorageOperations {
             case MOVE -> "move of " + volumes + " to " + to;
             case RESTORE -> "restore of " + volumes + " on " + to;
             case STANDBY -> "standby copy of " + volumes + " to " + to;
-            case PROMOTE -> "promotion of " + volumes + " on " + to;
+            case PROMOTE ->
+                operation.hasMaxLoss()
+                        ? "failover of " + volumes + " to " + to
+                        : "promotion of " + volumes + " on " + to;
             case ADOPT -> "adoption of " + volumes + " on " + to;
             case PRUNE -> "pruning of backups on " + to;
             case RETIRE -> "removal of the old copy of " + volumes + " on " + to;

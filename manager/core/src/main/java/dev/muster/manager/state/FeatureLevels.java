@@ -55,7 +55,6 @@ public final class FeatureLevels {
                                         .anyMatch(FloatingAddress.Candidate::getPausesHook))
                 || object.getCluster().getUnseenLossesCount() > 0
                 || object.getTask().hasFence()
-                || object.getTask().hasLease()
                 || object.getOperation().getType() == StorageOperation.Type.ADOPT;
     }
 

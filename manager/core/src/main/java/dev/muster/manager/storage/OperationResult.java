@@ -144,6 +144,7 @@ record OperationResult(
                 Operations.retireStandby(state, volume, older, changes, random);
             }
         });
+        new FailoverStep(state, operation).record(changes);
         if (operation.getHomeLost()) {
             giveUpLostCompanions();
         }

@@ -74,7 +74,7 @@ public final class OperationStep {
     /** Takes the next step. The operation does not begin or go on while it has to wait for the {@code awaited} one. */
     public void advance(Optional<StorageOperation> awaited) {
         var report = operation.getReport();
-        var obstacle = obstacles.failure();
+        var obstacle = obstacles.failure().or(() -> new FailoverStep(state, operation).failure(changes.at()));
         if (operation.getType() == StorageOperation.Type.STANDBY && isOvertaken()) {
             result.abandonStandby();
             changes.delete(operation);
@@ -208,6 +208,9 @@ public final class OperationStep {
                             Code.OTHER, "the standby copy of " + volume.getName() + " is no longer on that node"));
                     return;
                 }
+                if (Timestamps.instant(copy.getAt()).isBefore(Timestamps.instant(next.getDataAt()))) {
+                    next.setDataAt(copy.getAt());
+                }
                 volume.setDirectory(copy.getDirectory())
                         .setAside(copy.getAside())
                         .setExpected(copy.getVersion());
@@ -255,6 +258,10 @@ public final class OperationStep {
 
     /** The tasks that their node cannot stop are fenced: only a restore or a promotion goes on without it. */
     private void stopTasks() {
+        if (!new FailoverStep(state, operation).freezeWriters(changes)) {
+            await("end of the lease on " + NodeName.of(state, operation.getFrom()));
+            return;
+        }
         boolean late = !stopDeadline(operation).isAfter(changes.at());
         var stuck = late ? obstacles.stuckTask() : Optional.<Explained>empty();
         if (stuck.isPresent()) {

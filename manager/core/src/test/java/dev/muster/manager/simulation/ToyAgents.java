@@ -7,6 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Proposer;
@@ -91,7 +92,7 @@ public final class ToyAgents {
                                 .build())
                         .accepted();
                 since.put(task.getId(), now);
-            } else if (fenceTimeout(task).filter(at -> !at.isAfter(now)).isPresent()) {
+            } else if (fenceTimeout(state, task).filter(at -> !at.isAfter(now)).isPresent()) {
                 acted |= proposer.propose(new ChangeSetBuilder(now, "dispatcher")
                                 .update(Fences.overdue(task))
                                 .build())
@@ -104,14 +105,14 @@ public final class ToyAgents {
     /** When the next thing happens if nobody does anything. */
     Optional<Instant> nextEvent(ClusterState state) {
         return state.tasks().values().stream()
-                .flatMap(task -> Stream.of(due(state, task), fenceTimeout(task)))
+                .flatMap(task -> Stream.of(due(state, task), fenceTimeout(state, task)))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
     }
 
     /** These agents confirm no fence, so a dispatcher would end the wait. */
-    private static Optional<Instant> fenceTimeout(Task task) {
-        return Fences.isPending(task)
+    private static Optional<Instant> fenceTimeout(ClusterState state, Task task) {
+        return Fences.isPending(task) && (!task.getFence().getAutomatic() || Leases.hasEnded(state, task))
                 ? Optional.of(Timestamps.instant(task.getFence().getSince()).plusSeconds(30))
                 : Optional.empty();
     }

@@ -1,347 +1,379 @@
 package dev.muster.manager.storage;
 
-import static dev.muster.manager.simulation.Specs.replicated;
-import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.BackupVolumeRequest;
-import dev.muster.api.CopyStatus;
-import dev.muster.api.NodeSpec;
+import com.google.protobuf.Timestamp;
+import dev.muster.api.Availability;
+import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.Failover;
+import dev.muster.api.FeatureLevel;
+import dev.muster.api.GuardReport;
 import dev.muster.api.NodeState;
-import dev.muster.api.PromoteVolumeRequest;
-import dev.muster.api.RestoreVolumeRequest;
-import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageResponse;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.label.FailoverLabel;
+import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens while the node of a volume is down, and what users are told. */
+/** A fence ends 30 s after it was set here, once its lease has ended. */
 class LostHomeTest {
-    private static final RestoreVolumeRequest MISSING =
-            RestoreVolumeRequest.newBuilder().setMissing(true).build();
-    private static final PromoteVolumeRequest PROMOTE =
-            PromoteVolumeRequest.newBuilder().setName("data").build();
+    private FailoverCluster nodes = new FailoverCluster(1, 2);
 
-    private final StorageCluster cluster = new StorageCluster(1);
-    private String home = "";
-
-    /** A backup, and before or after it a standby copy. Then the home is lost. */
-    private void lose(String standby) {
-        cluster.deploy(
-                mounting(replicated("db", 1), "data", Map.of("muster.backup", "@yearly", "muster.standby", standby)));
-        cluster.succeed();
-        home = cluster.task("db").getNodeId();
-        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
-        cluster.succeed();
-        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
-        cluster.run(Duration.ofSeconds(1));
+    private Task deploy(boolean local) {
+        return nodes.deploy(local ? FailoverCluster.local("db") : FailoverCluster.shared("db"));
     }
 
-    private StorageOperation stored(StorageResponse response) {
-        return cluster.state().operations().get(response.getOperations(0).getId());
+    private Task task() {
+        return nodes.cluster.task("db");
     }
 
-    @Test
-    void missingVolumesComeBackFromANewerStandbyCopy() {
-        lose("10s");
-        var standby = cluster.volume("data").getStandby().getNodeId();
-        assertThatThrownBy(() -> cluster.calls.restore(
-                        RestoreVolumeRequest.newBuilder().setName("data").build()))
-                .hasMessageContainingAll("newer than its backups", "muster volume promote data");
-
-        var begun = cluster.calls.restore(MISSING);
-        cluster.succeed();
-
-        assertThat(begun.getWarningsList())
-                .hasSize(2)
-                .last()
-                .asString()
-                .contains("gets the standby copy of", "loses what was written after");
-        assertThat(stored(begun).getType()).isEqualTo(StorageOperation.Type.PROMOTE);
-        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
-        assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
+    private String obstacle() {
+        return nodes.plan("db").obstacle().orElse("");
     }
 
-    @Test
-    void aVolumeMayMoveBackBeforeItsFormerHomeHasSetItAside() {
-        promoteAndReturn(false);
-
-        var move = cluster.move("data", home);
-        cluster.succeed();
-
-        assertThat(stored(move).getStep()).isEqualTo(StorageOperation.Step.DONE);
-        assertThat(cluster.task("db").getNodeId()).isEqualTo(home);
+    private void assertKept(Task old) {
+        assertThat(task().getId()).isEqualTo(old.getId());
+        assertThat(task().hasFence()).isFalse();
+        assertThat(nodes.simulation.service("db").getFailoversList()).isEmpty();
     }
 
-    @Test
-    void aVolumeThatAFormerHomeListsAfterwardsIsItsOwn() {
-        promoteAndReturn(true);
-        cluster.run(Duration.ofMinutes(1));
-
-        assertThatThrownBy(() -> cluster.move("data", home)).hasMessageContaining("has its own volume data");
+    private void assertFailedOver(Task old) {
+        assertThat(task()).matches(TaskStates::runs).extracting(Task::getNodeId).isNotEqualTo(old.getNodeId());
+        assertThat(nodes.simulation.service("db").getFailoversList())
+                .extracting(Failover::getFrom)
+                .containsExactly(old.getNodeId());
     }
 
-    @Test
-    void theBackupOfADeletedVolumeOfTheSameNameDoesNotHideTheHome() {
-        promoteAndReturn(true);
-        cluster.run(Duration.ofMinutes(1));
-
-        cluster.calls.backup(
-                BackupVolumeRequest.newBuilder().setName("data").setNode(home).build());
-        cluster.succeed();
-        cluster.report(home, "data", false);
-        cluster.run(Duration.ofSeconds(1));
-        cluster.move("data", home);
-        cluster.succeed();
-        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
-        assertThat(cluster.state().volumes()).containsKey("data@" + home);
-
-        var begun = cluster.calls.promote(PROMOTE);
-        cluster.succeed();
-
-        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
-        assertThat(cluster.task("db").getNodeId()).isEqualTo(stored(begun).getTo());
-    }
-
-    @Test
-    void aBackupOfOlderDataOnAnotherNodeDoesNotMakeThatNodeTheHome() {
-        cluster.deploy(mounting(replicated("db", 1), "data", Map.of()));
-        var other = cluster.other(cluster.task("db").getNodeId());
-        cluster.report(other, "data", true);
-
-        cluster.calls.backup(
-                BackupVolumeRequest.newBuilder().setName("data").setNode(other).build());
-
-        assertThat(cluster.state().volumes()).containsOnlyKeys("data@" + other);
-    }
-
-    /** The former home comes back, and lists the volume. */
-    private void promoteAndReturn(boolean setAside) {
-        lose("10s");
-        cluster.calls.promote(PROMOTE);
-        cluster.succeed();
-        cluster.run(Duration.ofMinutes(1));
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        if (setAside) {
-            cluster.succeed();
-        }
-        cluster.report(home, "data", true);
-    }
-
-    /** A backup, and then a move. Returns the new home. */
-    private String backUpAndMove() {
-        cluster.deploy(mounting(replicated("db", 1), "data", Map.of("muster.backup", "@yearly")));
-        home = cluster.task("db").getNodeId();
-        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
-        cluster.succeed();
-        cluster.move("data", cluster.other(home));
-        cluster.succeed();
-        return cluster.task("db").getNodeId();
-    }
-
-    @Test
-    void theOldCopyIsTheNewestIfTheNewHomeIsLostAfterAMove() {
-        cluster.simulation.nodeState(backUpAndMove(), NodeState.NODE_DOWN);
-        cluster.run(Duration.ofSeconds(1));
-        var aside = cluster.volume("data").getOldCopy().getAside();
-        assertThat(cluster.task("db").getStatus().getErr()).contains("the old copy of", "muster volume promote data");
-
-        var begun = cluster.calls.restore(MISSING);
-        cluster.succeed();
-
-        assertThat(begun.getWarningsList()).hasSize(2).last().asString().contains("gets the old copy of");
-        assertThat(stored(begun).getVolumes(0).getAside()).isNotEmpty().isEqualTo(aside);
-        assertThat(cluster.task("db").getNodeId()).isEqualTo(home);
-        assertThat(cluster.volume("data").hasOldCopy()).isFalse();
-    }
-
-    @Test
-    void aNewerStandbyCopyOnANodeThatIsDownIsNamedAndSetAsideIfTheOldCopyIsPromoted() {
-        lose("10s");
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        var standby = cluster.volume("data").getStandby().getNodeId();
-        var newHome = cluster.other(home, standby);
-        cluster.move("data", newHome);
-        cluster.succeed();
-        cluster.succeed();
-        cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
-        cluster.simulation.nodeState(standby, NodeState.NODE_DOWN);
-
-        var begun = cluster.calls.restore(MISSING);
-        cluster.succeed();
-
-        assertThat(begun.getWarningsList())
-                .satisfiesExactly(
-                        running -> assertThat(running).contains("db may still run on"),
-                        first -> assertThat(first).contains("gets the old copy of"),
-                        second -> assertThat(second).contains("does not get the standby copy of"));
-        assertThat(cluster.work(standby))
-                .singleElement()
-                .matches(work -> work.getRetire().getSetAside());
-    }
-
-    @Test
-    void anOldCopyIsNotAdvisedAfterItsNodeHasDeletedIt() {
-        var newHome = backUpAndMove();
-        cluster.run(Duration.ofDays(1));
-        cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
-        cluster.run(Duration.ofSeconds(1));
-        assertThat(cluster.task("db").getStatus().getErr()).contains("muster volume restore data");
-    }
-
-    @Test
-    void aPromotionFailsIfTheServiceStillWaitsForAnotherVolume() {
-        cluster.deploy(mounting(
-                mounting(replicated("db", 1), "data", Map.of("muster.standby", "10s")),
-                "files",
-                Map.of("muster.backup", "@yearly")));
-        cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("files").build());
-        cluster.succeed();
-        cluster.simulation.nodeState(cluster.task("db").getNodeId(), NodeState.NODE_DOWN);
-
-        var begun = cluster.calls.promote(PROMOTE);
-        cluster.succeed();
-
-        assertThat(stored(begun).getError())
-                .contains("the data is in place", "service db still waits", "muster volume restore files");
-    }
-
-    @Test
-    void theStatusIsBadAlsoForAServiceThatWasCreatedWhileTheHomeIsLost() {
-        lose("10s");
-        cluster.simulation.remove("db");
-        cluster.run(Duration.ofSeconds(5));
-        cluster.deploy(mounting(replicated("db2", 1), "data", Map.of("muster.backup", "@yearly")));
-
-        assertThat(BackupStatus.of(cluster.state(), cluster.simulation.now())
-                        .getVolumes(0)
-                        .getProblemsList())
-                .containsExactly("no copies are made while its node is lost");
-        assertThat(cluster.volume("data").getPolicy().getSchedule()).isEqualTo("@yearly");
-    }
-
-    @Test
-    void aNewerBackupIsAdvisedAndKeepsAPromotionFromBeginning() {
-        lose("1h");
-
-        assertThat(cluster.task("db").getStatus().getErr())
-                .contains("muster volume restore data")
-                .doesNotContain("promote");
-        assertThatThrownBy(() -> cluster.calls.promote(PROMOTE))
-                .hasMessageContainingAll(
-                        "which is newer than the standby copy", "muster volume restore data.", "--force");
-        assertThat(cluster.calls
-                        .promote(PROMOTE.toBuilder().setForce(true).build())
-                        .getOperationsList())
-                .hasSize(1);
-    }
-
-    @Test
-    void aStandbyCopyOnANodeThatIsDownTooIsNamedAndSetAsideWhenThatReturns() {
-        lose("10s");
-        var standby = cluster.volume("data").getStandby();
-        cluster.simulation.nodeState(standby.getNodeId(), NodeState.NODE_DOWN);
-
-        var begun = cluster.calls.restore(MISSING);
-        cluster.succeed();
-
-        assertThat(begun.getWarningsList()).anyMatch(warning -> warning.contains("does not get the standby copy of"));
-        assertThat(cluster.work(standby.getNodeId())).singleElement().satisfies(work -> {
-            assertThat(work.getRetire().getSetAside()).isTrue();
-            assertThat(work.getVolumes(0).getDirectory()).isEqualTo(standby.getDirectory());
-        });
-    }
-
-    @Test
-    void aHomeThatReturnsEndsItsReplacementAndKeepsItsTask() {
-        lose("1h");
-        var task = cluster.task("db").getId();
-        var begun = cluster.calls.restore(MISSING);
-        cluster.run(Duration.ofSeconds(1));
-
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        cluster.succeed();
-
-        assertThat(stored(begun).getError()).isEqualTo(home + " is back with newer data, so nothing was replaced");
-        assertThat(cluster.task("db"))
-                .matches(TaskStates::runs)
+    private void assertNoSuccessorRuns(Task old) {
+        assertThat(nodes.simulation.tasks("db"))
+                .filteredOn(task -> TaskStates.reached(task, TaskState.TASK_STARTING))
                 .extracting(Task::getId)
-                .isEqualTo(task);
+                .containsExactly(old.getId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSlotFailsOverOnceAnHourAndNeverMovesBack(boolean local) {
+        var old = deploy(local);
+        assertThat(obstacle()).isEmpty();
+        var copiedAt = nodes.plan("db").dataAt().map(Timestamps::of);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(9);
+        assertKept(old);
+        nodes.run(50);
+        assertFailedOver(old);
+        assertThat(task().getNodeId()).isEqualTo(old.getLease().getStandbyNode());
+        assertThat(nodes.simulation.service("db").getFailovers(0).getLostSince())
+                .isEqualTo(copiedAt.orElse(Timestamp.getDefaultInstance()));
+
+        var next = task();
+        nodes.simulation.nodeState(old.getNodeId(), NodeState.NODE_READY);
+        nodes.run(60);
+        nodes.lose(next.getNodeId(), false);
+        nodes.run(120);
+        assertThat(task().getId()).isEqualTo(next.getId());
+        assertThat(obstacle()).containsPattern("at most once an hour");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, node1", "true, standby", "false, node1", "false, standby"})
+    void noTimeReplacesAWitnessesConfirmation(boolean local, String witness) {
+        var old = deploy(local);
+        nodes.slow.add(
+                witness.equals("standby") ? Leases.lastList(old).getStandby().getNodeId() : witness);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(120);
+        assertThat(task()).matches(Fences::isPending).matches(TaskStates::active);
+        assertNoSuccessorRuns(old);
+
+        nodes.slow.clear();
+        nodes.run(15);
+        assertFailedOver(old);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSameTaskGoesOnIfItsNodeReturnsInTime(boolean local) {
+        var old = deploy(local);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(20);
+        assertThat(task().hasFence()).isTrue();
+        nodes.simulation.nodeState(old.getNodeId(), NodeState.NODE_READY);
+        nodes.run(60);
+
+        assertKept(old);
+        assertThat(task()).matches(TaskStates::runs);
+        assertThat(obstacle()).isEmpty();
     }
 
     @Test
-    void aStandbyCopyOutlivesItsServiceUntilTheHomeIsKnownToLive() {
-        lose("10s");
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        cluster.simulation.remove("db");
-        cluster.run(Duration.ofMinutes(2));
-        cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
-        cluster.run(Duration.ofDays(2));
-        assertThat(cluster.volume("data").hasStandby()).isTrue();
-
-        cluster.simulation.nodeState(home, NodeState.NODE_READY);
-        cluster.succeed();
-
-        assertThat(cluster.volume("data").hasStandby()).isFalse();
+    void aRunningHostGetsThreeMinutes() {
+        var old = deploy(true);
+        nodes.lose(old.getNodeId(), true);
+        nodes.run(178);
+        assertKept(old);
+        nodes.run(50);
+        assertFailedOver(old);
     }
 
     @Test
-    void tasksThatTheirConstraintsBindAreKeptUntilAnotherNodeFits() {
-        Consumer<String> label = id -> cluster.simulation.node(
-                id,
-                node -> node.mergeSpec(NodeSpec.newBuilder()
-                        .setAnnotations(
-                                node.getSpec().getAnnotations().toBuilder().putLabels("db", "yes"))
-                        .build()));
-        label.accept("node1");
-        cluster.deploy(Specs.constrained(replicated("db", 1), "node.labels.db==yes"));
-        cluster.deploy(Specs.constrained(Specs.global("proxy"), "node.labels.db==yes"));
-        var tasks = Set.copyOf(cluster.state().tasks().keySet());
-
-        cluster.simulation.nodeState("node1", NodeState.NODE_DOWN);
-        cluster.run(Duration.ofDays(2));
-        assertThat(cluster.state().tasks()).containsOnlyKeys(tasks);
-        assertThat(cluster.state().tasks().values())
-                .allMatch(task -> TaskStates.active(task) && !TaskStates.runs(task));
-
-        label.accept("node2");
-        cluster.run(Duration.ofSeconds(5));
-        assertThat(cluster.state().tasks().values())
-                .filteredOn(TaskStates::active)
-                .map(Task::getNodeId)
-                .containsExactly("node2", "node2");
+    void aHostThatIsExpectedBackIsAwaited() {
+        var old = deploy(false);
+        nodes.lose(old.getNodeId(), false);
+        nodes.simulation.node(
+                old.getNodeId(),
+                node -> node.setStatus(node.getStatus().toBuilder()
+                        .setExpectedUntil(Timestamps.of(nodes.simulation.now().plusSeconds(100)))));
+        nodes.run(98);
+        assertKept(old);
+        nodes.run(50);
+        assertFailedOver(old);
     }
 
     @Test
-    void theStatusNamesEveryCopyAndWhatIsLate() {
-        lose("10s");
-        cluster.deploy(mounting(replicated("cache", 1), "plain", Map.of()));
-        var volume = cluster.volume("data");
+    void aCopyThatIsTooOldFencesNothing() {
+        var old = nodes.deploy(Specs.labelled(FailoverCluster.local("db"), FailoverLabel.LABEL.key(), "2m"));
+        assertThat(obstacle()).isEmpty();
+        nodes.lose(old.getNodeId(), true);
+        nodes.simulation.always(() -> assertKept(old));
+        nodes.run(240);
+        assertThat(obstacle()).contains("more would be lost than the 2 min");
+    }
 
-        var status = BackupStatus.of(cluster.state(), cluster.simulation.now()).getVolumesList();
+    @Test
+    void aFenceThatTakesTooLongIsLifted() {
+        var old = deploy(true);
+        nodes.slow.add("node1");
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(310);
+        nodes.slow.clear();
+        nodes.run(60);
 
-        assertThat(status)
-                .containsExactly(
-                        CopyStatus.newBuilder()
-                                .setName("data")
-                                .addServices("db")
-                                .setNode(home + " (down)")
-                                .setOtherNode(volume.getStandby().getNodeId())
-                                .setOtherNodeAt(volume.getStandby().getAt())
-                                .setOutsideAt(volume.getBackups(0).getAt())
-                                .addProblems("no copies are made while its node is lost")
-                                .build(),
-                        CopyStatus.newBuilder()
-                                .setName("plain")
-                                .addServices("cache")
-                                .setNode(cluster.task("cache").getNodeId())
-                                .build());
+        assertKept(old);
+        assertThat(obstacle()).contains("more would be lost");
+    }
+
+    @Test
+    void aCancelledFailoverIsNotRepeated() {
+        var old = deploy(true);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(20);
+        nodes.cluster.calls.cancel(CancelStorageOperationRequest.newBuilder()
+                .setId(nodes.cluster.volume("db_data").getHeldBy())
+                .build());
+        nodes.run(90);
+
+        assertKept(old);
+        assertThat(obstacle()).contains("cancelled");
+    }
+
+    @Test
+    void aStandbyNodeThatCannotStartTheTaskFencesNothing() {
+        var old = deploy(true);
+        nodes.cluster.cannotStart = "no such device";
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(15);
+        assertKept(old);
+        assertThat(obstacle()).contains("no such device");
+
+        nodes.cluster.cannotStart = "";
+        nodes.run(70);
+        assertFailedOver(old);
+    }
+
+    @Test
+    void aWriterWithoutTheLabelPreventsIt() {
+        var old = deploy(true);
+        nodes.deploy(StorageCluster.mounting(Specs.replicated("importer", 1), "db_data", Map.of()));
+        assertThat(obstacle()).contains("a task of importer", "would not be frozen");
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(90);
+        assertKept(old);
+    }
+
+    @Test
+    void servicesThatShareAVolumeFailOverTogether() {
+        var old = deploy(true);
+        nodes.deploy(StorageCluster.mounting(FailoverCluster.shared("importer"), "db_data", Map.of()));
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(60);
+
+        assertFailedOver(old);
+        assertThat(nodes.cluster.task("importer")).matches(TaskStates::runs);
+        assertThat(nodes.simulation.service("importer").getFailoversCount()).isOne();
+    }
+
+    @Test
+    void nothingFailsOverWhileHalfOfTheNodesAreDown() {
+        nodes = new FailoverCluster(1, 3);
+        var old = deploy(false);
+        nodes.lose("node2", false);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(240);
+
+        assertKept(old);
+        assertThat(obstacle()).contains("2 of the 4 nodes are down");
+    }
+
+    @Test
+    void oneHomeFailsOverAtATime() {
+        nodes = new FailoverCluster(3, 2);
+        var first = deploy(false);
+        var second = nodes.deploy(FailoverCluster.shared("queue"));
+        // The workers witness for each other. A third one takes that over.
+        var extra = Specs.node("node6");
+        extra.getStatusBuilder().setState(NodeState.NODE_READY).setAddress("192.168.0.6");
+        extra.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_3_0);
+        nodes.simulation.put(extra.build());
+        for (var task : List.of(first, second)) {
+            nodes.simulation.availability(task.getNodeId(), Availability.AVAILABILITY_PAUSE);
+        }
+        nodes.run(10);
+        nodes.simulation.always(() -> assertThat(nodes.state().taskQueries().fencedTasks())
+                .filteredOn(Fences::isPending)
+                .hasSizeLessThan(2));
+        nodes.lose(first.getNodeId(), false);
+        nodes.lose(second.getNodeId(), false);
+        nodes.run(100);
+
+        assertFailedOver(first);
+        assertThat(nodes.cluster.task("queue")).matches(TaskStates::runs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"update", "drain", "scale"})
+    void noOtherWayStartsASuccessorBeforeTheLeaseHasEnded(String way) {
+        var old = deploy(false);
+        nodes.slow.add("node1");
+        nodes.lose(old.getNodeId(), true);
+        switch (way) {
+            case "update" -> nodes.simulation.update("db", spec -> Specs.image(spec, "db:2"));
+            case "drain" -> nodes.simulation.availability(old.getNodeId(), Availability.AVAILABILITY_DRAIN);
+            default -> {
+                nodes.simulation.scale("db", 0);
+                nodes.run(2);
+                nodes.simulation.scale("db", 1);
+            }
+        }
+        nodes.run(60);
+        nodes.simulation.run(Duration.ofDays(2));
+        assertNoSuccessorRuns(old);
+
+        nodes.slow.clear();
+        nodes.run(10);
+        assertThat(task()).matches(TaskStates::runs);
+    }
+
+    @Test
+    void removingTheLabelGivesUpTheOldTask() {
+        nodes.guardsFind =
+                GuardReport.newBuilder().setProblem("bash is missing").build();
+        var old = deploy(false);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(240);
+        assertKept(old);
+        assertThat(obstacle()).contains("bash is missing");
+
+        nodes.simulation.update("db", LostHomeTest::unlabelled);
+        nodes.run(10);
+        nodes.simulation.update("db", spec -> Specs.labelled(spec, FailoverLabel.LABEL.key(), "0s"));
+        nodes.run(30);
+        assertThat(task()).matches(TaskStates::runs).matches(Task::hasLease);
+    }
+
+    private static ServiceSpec.Builder unlabelled(ServiceSpec.Builder spec) {
+        spec.getAnnotationsBuilder().removeLabels(FailoverLabel.LABEL.key());
+        return spec;
+    }
+
+    @Test
+    void onlyTheFirstLabelRestartsTheTask() {
+        var plain = nodes.deploy(unlabelled(FailoverCluster.local("db")));
+        assertThat(plain.hasLease()).isFalse();
+        nodes.simulation.update("db", spec -> Specs.labelled(spec, FailoverLabel.LABEL.key(), "5m"));
+        nodes.run(30);
+        var guarded = task();
+        assertThat(guarded).matches(Leases::isEnforced).extracting(Task::getId).isNotEqualTo(plain.getId());
+
+        nodes.simulation.update("db", LostHomeTest::unlabelled);
+        nodes.run(5);
+        assertThat(Leases.lastList(task()).getEnforced()).isFalse();
+        nodes.simulation.update("db", spec -> Specs.labelled(spec, FailoverLabel.LABEL.key(), "10m"));
+        nodes.run(5);
+        assertThat(task()).matches(Leases::isEnforced).extracting(Task::getId).isEqualTo(guarded.getId());
+    }
+
+    @Test
+    void aNodeWithASessionIsNotLeftFrozen() {
+        var old = deploy(false);
+        var standby = Leases.lastList(old).getStandby().getNodeId();
+        nodes.guardsFind = GuardReport.newBuilder()
+                .setExpired(true)
+                .addSilent(standby)
+                .addSilent("node1")
+                .build();
+        nodes.run(3);
+        assertThat(Leases.lastList(task()).getEnforced()).isFalse();
+        assertThat(obstacle()).contains("gets no answer from");
+
+        nodes.guardsFind = GuardReport.newBuilder().addSilent(standby).build();
+        nodes.run(3);
+        assertThat(task())
+                .as("a restart of the only manager would freeze it")
+                .matches(task -> !Leases.isEnforced(task));
+        nodes.guardsFind = GuardReport.getDefaultInstance();
+        nodes.run(3);
+        assertThat(task()).matches(Leases::isEnforced);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 0", "2, 0, 0", "1, 2, 1", "3, 0, 1", "2, 2, 1", "3, 2, 2", "4, 0, 1", "5, 0, 2"})
+    void aLeaseIsEnforcedOnlyIfItOutlastsTheLossOfOneHost(int managers, int workers, int needed) {
+        nodes = new FailoverCluster(managers, workers);
+        var list = Leases.lastList(deploy(false));
+
+        assertThat(list.getEnforced()).isEqualTo(needed > 0);
+        assertThat(list.getNeeded()).isEqualTo(needed);
+        assertThat(obstacle().isEmpty()).isEqualTo(needed > 0);
+    }
+
+    @Test
+    void theLossOfTheStandbyNodeEndsTheEnforcement() {
+        var old = deploy(true);
+        nodes.lose(old.getLease().getStandbyNode(), false);
+        nodes.run(5);
+
+        assertThat(Leases.lastList(task()).getEnforced()).isFalse();
+        assertThat(obstacle()).contains("which is down");
+    }
+
+    @Test
+    void aFenceNeedsTheWitnessesOfAListThatTheGuardMayStillFollow() {
+        nodes = new FailoverCluster(1, 4);
+        var old = deploy(false);
+        var former = Leases.lastList(old).getStandby().getNodeId();
+        nodes.simulation.availability("node2", Availability.AVAILABILITY_ACTIVE);
+        nodes.simulation.availability(former, Availability.AVAILABILITY_PAUSE);
+        nodes.simulation.settle();
+        assertThat(task().getLease().getListsCount()).isEqualTo(2);
+        nodes.slow.add(former);
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(90);
+        assertNoSuccessorRuns(old);
+
+        nodes.slow.clear();
+        nodes.run(10);
+        assertFailedOver(old);
     }
 }

@@ -33,6 +33,7 @@ import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -189,7 +190,8 @@ public final class Nodes {
             }
             var reach = HostAnswers.of(state, node.getId());
             var writers = state.tasksByNode(node.getId()).values().stream()
-                    .filter(task -> TaskStates.holds(task) && (task.hasFence() || VolumeHolder.holdsAny(state, task)))
+                    .filter(task -> TaskStates.holds(task)
+                            && (task.hasFence() || Leases.protects(state, task) || VolumeHolder.holdsAny(state, task)))
                     .toList();
             if (!request.getForce() && reach.isAlive() && !writers.isEmpty()) {
                 throw ControlFailure.precondition(

@@ -9,6 +9,7 @@ import dev.muster.api.TaskFence;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.FenceGaps;
 import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Ends the wait for the {@link Fences} that the nodes have acknowledged with their tables. That is one write, however many
+ * Ends the wait for the {@link Fences} that the nodes have acknowledged with their tables, and the witnesses with the end of the lease. That is one write, however many
  * nodes there are. A new leader starts the wait again, because nobody tells the nodes while there is no leader. Used by one
  * thread.
  */
@@ -67,10 +68,15 @@ final class FenceConfirmations {
         var changeSets = new ArrayList<ChangeSet>();
         for (var task : unconfirmed) {
             var change = new ChangeSetBuilder(now, "dispatcher");
-            if (isInForce(state, task, feeds)) {
+            boolean frozen = Leases.hasEnded(state, task);
+            boolean late = hasLasted(seenSince, task, TIMEOUT);
+            if (isInForce(state, task, feeds)
+                    && (frozen || !(task.getFence().getAutomatic() || Leases.canEnd(state, task)))) {
                 LOG.log(INFO, "the connected nodes refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.confirmed(task, now)).build());
-            } else if (Fences.isPending(task) && hasLasted(seenSince, task, TIMEOUT)) {
+            } else if (Fences.isPending(task)
+                    && late
+                    && (frozen || !task.getFence().getAutomatic())) {
                 LOG.log(WARNING, "not all nodes have confirmed in time that they refuse {0}", describe(state, task));
                 changeSets.add(change.update(Fences.overdue(task)).build());
             }

@@ -8,6 +8,7 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Migrations;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
  *
  * @param tasks by node, the tasks that may differ or need other items
- * @param own the nodes whose networks or work may differ
+ * @param own the nodes whose networks, work or leases may differ
  */
 record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
     static NodeChanges of(ClusterStates.Update update) {
@@ -131,6 +132,9 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 || !NodeItems.same(was.get(), is.get())) {
             was.ifPresent(this::add);
             is.ifPresent(this::add);
+            Stream.concat(was.stream(), is.stream())
+                    .flatMap(Leases::witnesses)
+                    .forEach(witness -> own.add(witness.getNodeId()));
         }
     }
 

@@ -20,6 +20,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.label.UnhealthyLabel;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
@@ -249,13 +250,18 @@ final class NodeItems {
         }
     }
 
-    /** The items that no task needs: the networks in which the node has an address, and its work on volumes. */
+    /** The items that no task needs: the networks in which the node has an address, its work on volumes, and the leases that it grants. */
     static SortedMap<ItemKey, Assignment> ofNode(ClusterState state, String nodeId) {
         var items = new TreeMap<ItemKey, Assignment>();
         for (var work : CsiWorks.of(state, nodeId)) {
             items.put(
                     new ItemKey(AssignmentKey.Type.CSI_WORK, work.getId()),
                     Assignment.newBuilder().setCsiWork(work).build());
+        }
+        for (var grant : Leases.grants(state, nodeId)) {
+            items.put(
+                    ItemKey.lease(grant.getTaskId()),
+                    Assignment.newBuilder().setLease(grant).build());
         }
         for (var work : Works.of(state, nodeId)) {
             items.put(

@@ -12,6 +12,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.volume.BoundTasks;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives up the tasks of a node that has been down for a day: they become ORPHANED, so that their addresses, ports and
  * reservations are free. Should the node return, it is told to stop those that it still has. Tasks that can run
- * nowhere else, hold a volume, or are fenced, stay until the node is removed.
+ * nowhere else, hold a volume, or have a fence or a lease, stay until the node is removed.
  */
 public final class LostNodeReconciler implements ControlLoop {
     /** How long swarm waits for a node that is down. */
@@ -78,7 +79,11 @@ public final class LostNodeReconciler implements ControlLoop {
         var bound = new BoundTasks(state);
         for (var task : state.tasksByNode(node.getId()).values()) {
             // A task that never reached the node holds nothing there.
-            if (TaskStates.holds(task) && !task.hasFence() && !bound.keeps(task) && !holdsData(state, task)) {
+            if (TaskStates.holds(task)
+                    && !task.hasFence()
+                    && !Leases.protects(state, task)
+                    && !bound.keeps(task)
+                    && !holdsData(state, task)) {
                 changes.update(orphaned(task, now));
             }
             if (changes.size() == CHUNK) {

@@ -18,6 +18,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -100,7 +101,8 @@ public final class StartReconciler implements ControlLoop {
                         new ChangeSetBuilder(now, name()).update(waiting.get()).build());
                 continue;
             }
-            if (VolumeHolder.against(state, task, task.getNodeId()).isPresent()) {
+            if (VolumeHolder.against(state, task, task.getNodeId()).isPresent()
+                    || Leases.blocker(state, task).isPresent()) {
                 continue;
             }
             var running = Mode.of(service.get()).job() ? TaskState.TASK_COMPLETE : TaskState.TASK_RUNNING;

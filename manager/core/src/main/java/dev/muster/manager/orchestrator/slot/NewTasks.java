@@ -3,11 +3,13 @@ package dev.muster.manager.orchestrator.slot;
 import dev.muster.api.ContainerIds;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.TaskLease;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,6 +34,9 @@ public final class NewTasks {
         long monitor = service.getSpec().getUpdate().getMonitor().getSeconds();
         if (monitor > TaskStates.LISTEN_WITHIN_SECONDS) {
             task.setListenWithinSeconds((int) Math.min(monitor, Integer.MAX_VALUE));
+        }
+        if (FailoverLabel.LABEL.isIn(service.getSpec())) {
+            task.setLease(TaskLease.getDefaultInstance());
         }
         return Mode.of(service).job()
                 ? task.setDesiredState(TaskState.TASK_COMPLETE)
@@ -76,8 +81,14 @@ public final class NewTasks {
 
     /** The task with a desired state raised to this; unchanged if it is there already or beyond. */
     public static Task desire(Task task, TaskState state) {
-        return task.getDesiredState().getNumber() >= state.getNumber()
-                ? task
-                : task.toBuilder().setDesiredState(state).build();
+        if (task.getDesiredState().getNumber() >= state.getNumber()) {
+            return task;
+        }
+        var next = task.toBuilder().setDesiredState(state);
+        if (task.getDesiredState() == TaskState.TASK_READY && !TaskStates.before(state, TaskState.TASK_SHUTDOWN)) {
+            // It was never told to run, so no other task has to wait for it.
+            next.clearLease();
+        }
+        return next.build();
     }
 }

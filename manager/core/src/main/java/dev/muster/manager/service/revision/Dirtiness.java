@@ -9,6 +9,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.Platforms;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Whether a task is outdated: its spec differs from its service's in a field that tasks are made from. Mode, replicas,
- * update settings and the restart policy are not such fields, and labels only by the ports of their routes. Pure.
+ * update settings and the restart policy are not such fields, and labels only by the ports of their routes, and by a guard that the task lacks. Pure.
  */
 public final class Dirtiness {
     private Dirtiness() {}
@@ -31,6 +32,9 @@ public final class Dirtiness {
     public static boolean dirty(Service service, Task task, ServiceRevision made, Optional<Node> node) {
         if (task.getRevision() == service.getRevision()) {
             return false;
+        }
+        if (FailoverLabel.LABEL.isIn(service.getSpec()) && !(FailoverLabel.guards(made) && task.hasLease())) {
+            return true;
         }
         var wantedSpec = service.getSpec().getTask();
         var endpoint = service.getSpec().getEndpoint();

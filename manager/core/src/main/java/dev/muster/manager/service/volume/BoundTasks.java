@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the tasks of a node that is down which can run nowhere else, because of their volumes or their constraints. Only
- * the node's daemon may be away, and a replacement could only wait, so they are not given up. Caches its results; one
+ * the node's daemon may be away, and a replacement could only wait, so they are not given up. Nor are those with a lease, before their failover. Caches its results; one
  * thread, one state.
  */
 public final class BoundTasks {
@@ -53,6 +53,13 @@ public final class BoundTasks {
             var advice = VolumeAdvice.ofLost(state, volumes, task.getNodeId());
             boolean rejoined = advice.ways().getFirst().action() == VolumeAdvice.Action.ADOPT;
             return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : KEPT)));
+        }
+        if (Leases.protects(state, task)) {
+            return Optional.of(Explained.of(
+                    Code.NODE_DOWN,
+                    task.getNodeId(),
+                    "it is on " + down
+                            + "; the task may still run there, and is kept until it fails over: see `muster status`"));
         }
         return isPinned(service, node.get())
                 ? Optional.of(

@@ -30,9 +30,21 @@ public final class Fences {
             return task;
         }
         var pending = task.toBuilder()
-                .setFence(TaskFence.newBuilder().setSince(Timestamps.of(now)))
+                .setFence(TaskFence.newBuilder().setSince(Timestamps.of(now)).setNumber(state.version()))
                 .build();
-        return isOnOverlay(task) || FenceGaps.mayServeAddress(state, pending) ? pending : confirmed(pending, now);
+        return isOnOverlay(task) || Leases.canEnd(state, task) || FenceGaps.mayServeAddress(state, pending)
+                ? pending
+                : confirmed(pending, now);
+    }
+
+    /** The same for a failover. Nobody has checked the host, so the fence is pending until the task's lease has ended. */
+    public static Task revoked(ClusterState state, Task task, Instant now) {
+        if (task.hasFence() || !Leases.canEnd(state, task)) {
+            return fenced(state, task, now);
+        }
+        var next = fenced(state, task, now).toBuilder();
+        next.getFenceBuilder().setAutomatic(true);
+        return next.build();
     }
 
     static boolean isOnOverlay(Task task) {
@@ -99,6 +111,7 @@ public final class Fences {
     /** Whether the task needs a fence that no command sets: it is the only writer of a volume, and its slot may start empty. */
     public static boolean isDue(ClusterState state, Task task) {
         if (task.getDesiredState() != TaskState.TASK_SHUTDOWN
+                || Leases.protects(state, task)
                 || task.getSlot() == 0
                 || TaskStates.extra(task)
                 || !NodeEligibility.isDown(state.node(task.getNodeId()))
@@ -116,6 +129,13 @@ public final class Fences {
 
     /** Why a task is not placed yet. */
     public static Optional<Explained> obstacle(ClusterState state, Task task) {
+        var blocker = Leases.blocker(state, task).filter(_ -> task.getDesiredState() != TaskState.TASK_READY);
+        if (blocker.isPresent()) {
+            return Optional.of(Explained.of(
+                    Code.VOLUME_HELD,
+                    "waiting for the old task on "
+                            + NodeName.of(state, blocker.get().getNodeId()) + " to end or to be frozen"));
+        }
         if (state.revision(task).getTask().getContainer().getMountsCount() == 0) {
             return Optional.empty();
         }

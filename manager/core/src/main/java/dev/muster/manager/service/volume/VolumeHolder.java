@@ -50,7 +50,8 @@ public record VolumeHolder(Task task, String volume) {
                         + " until it has ended");
     }
 
-    private static List<String> written(ServiceRevision revision, long slot) {
+    /** The local volumes that the tasks of a slot write to. */
+    public static List<String> written(ServiceRevision revision, long slot) {
         return revision.getTask().getContainer().getMountsList().stream()
                 .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
                 .flatMap(mount -> HomeVolumes.name(revision, mount.getSource(), slot).stream())

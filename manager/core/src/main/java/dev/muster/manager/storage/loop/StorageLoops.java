@@ -9,6 +9,11 @@ public final class StorageLoops {
 
     /** One of each, to register with a leader's term. */
     public static List<ControlLoop> loops() {
-        return List.of(new RecordReconciler(), new DueReconciler(), new OperationReconciler());
+        return List.of(
+                new RecordReconciler(),
+                new DueReconciler(),
+                new OperationReconciler(),
+                new LeaseReconciler(),
+                new FailoverReconciler());
     }
 }

@@ -1,0 +1,155 @@
+package dev.muster.manager.service.volume;
+
+import dev.muster.api.GuardReport;
+import dev.muster.api.LeaseGrant;
+import dev.muster.api.LeaseReport;
+import dev.muster.api.Node;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Witness;
+import dev.muster.api.WitnessList;
+import dev.muster.api.label.FailoverLabel;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What the lease of a task proves. Its guard needs answers from the standby witness, or from enough managers. So the
+ * lease has ended when that witness, and all but too few managers, have stopped answering for longer than it lasts. Pure.
+ */
+public final class Leases {
+    private Leases() {}
+
+    /** Each once, although the standby witness may be a manager. */
+    public static Stream<Witness> witnesses(WitnessList list) {
+        return Stream.concat(
+                        list.hasStandby() ? Stream.of(list.getStandby()) : Stream.empty(),
+                        list.getManagersList().stream())
+                .distinct();
+    }
+
+    /** Those of all lists that the guard may follow. */
+    public static Stream<Witness> witnesses(Task task) {
+        return task.getLease().getListsList().stream().flatMap(Leases::witnesses);
+    }
+
+    /** The list that the guard is to follow. */
+    public static WitnessList lastList(Task task) {
+        var lists = task.getLease().getListsList();
+        return lists.isEmpty() ? WitnessList.getDefaultInstance() : lists.getLast();
+    }
+
+    /** The last report of the task's guard. */
+    public static GuardReport report(ClusterState state, Task task) {
+        return reports(state, task.getNodeId()).getGuardsOrDefault(task.getId(), GuardReport.getDefaultInstance());
+    }
+
+    private static LeaseReport reports(ClusterState state, String nodeId) {
+        return state.node(nodeId)
+                .orElse(Node.getDefaultInstance())
+                .getDescription()
+                .getLeases();
+    }
+
+    /** Whether the guard freezes the task without answers, whichever list it follows. */
+    public static boolean isEnforced(Task task) {
+        var lists = task.getLease().getListsList();
+        return !lists.isEmpty() && lists.stream().allMatch(WitnessList::getEnforced);
+    }
+
+    /** Whether the witnesses have confirmed the task's present fence, so that it is frozen or dead. */
+    public static boolean hasEnded(ClusterState state, Task task) {
+        return awaited(task, witness -> hasConfirmed(state, task, witness)).isEmpty() && isEnforced(task);
+    }
+
+    /** Whether a fence would end the lease. */
+    public static boolean canEnd(ClusterState state, Task task) {
+        return isEnforced(task) && lostWitnesses(state, task).isEmpty();
+    }
+
+    /** The ids of the nodes that would have to confirm a fence, and are down or removed. */
+    public static List<String> lostWitnesses(ClusterState state, Task task) {
+        return awaited(
+                task,
+                witness -> hasConfirmed(state, task, witness)
+                        || !NodeEligibility.unreachable(state.node(witness.getNodeId())));
+    }
+
+    private static boolean hasConfirmed(ClusterState state, Task task, Witness witness) {
+        long number = task.getFence().getNumber();
+        return number != 0 && reports(state, witness.getNodeId()).getRevokedOrDefault(task.getId(), 0) == number;
+    }
+
+    /** The ids of the witnesses that could still renew the lease. */
+    private static List<String> awaited(Task task, Predicate<Witness> isDone) {
+        var open = new TreeSet<String>();
+        for (var list : task.getLease().getListsList()) {
+            if (list.hasStandby() && !isDone.test(list.getStandby())) {
+                open.add(list.getStandby().getNodeId());
+            }
+            var managers = list.getManagersList().stream()
+                    .filter(isDone.negate())
+                    .map(Witness::getNodeId)
+                    .toList();
+            if (managers.size() >= list.getNeeded()) {
+                open.addAll(managers);
+            }
+        }
+        return List.copyOf(open);
+    }
+
+    /** What a node has to answer, or to stop answering. */
+    public static List<LeaseGrant> grants(ClusterState state, String nodeId) {
+        return state.taskQueries().leasedTasks().stream()
+                .flatMap(task -> grant(task, nodeId).stream())
+                .toList();
+    }
+
+    private static Optional<LeaseGrant> grant(Task task, String nodeId) {
+        Predicate<Witness> isNode = witness -> witness.getNodeId().equals(nodeId);
+        return witnesses(task)
+                .filter(isNode)
+                .findFirst()
+                .map(witness -> LeaseGrant.newBuilder()
+                        .setTaskId(task.getId())
+                        .setAddress(witness.getAddress())
+                        .addAllHomeAddresses(task.getLease().getListsList().stream()
+                                .filter(list -> witnesses(list).anyMatch(isNode))
+                                .map(WitnessList::getHomeAddress)
+                                .distinct()
+                                .toList())
+                        .setFence(task.getFence().getNumber())
+                        .build());
+    }
+
+    /** Whether the task's service has the label, and the task has had a lease from its beginning. */
+    public static boolean protects(ClusterState state, Task task) {
+        return task.hasLease()
+                && state.service(task.getServiceId())
+                        .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()))
+                        .isPresent();
+    }
+
+    /** Whether no other task may start in its slot. No time ends that, only the task's end or a fence. */
+    public static boolean blocksSlot(ClusterState state, Task task) {
+        return protects(state, task)
+                && TaskStates.holds(task)
+                && task.getDesiredState() != TaskState.TASK_READY
+                && (!task.hasFence() || Fences.isPending(task));
+    }
+
+    /** The earlier task of the slot that keeps this one from starting. */
+    public static Optional<Task> blocker(ClusterState state, Task task) {
+        if (!task.hasLease() || TaskStates.extra(task)) {
+            return Optional.empty();
+        }
+        return state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
+                .filter(other -> !other.getId().equals(task.getId()) && blocksSlot(state, other))
+                .findFirst();
+    }
+}

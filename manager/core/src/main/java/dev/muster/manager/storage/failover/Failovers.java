@@ -1,0 +1,409 @@
+package dev.muster.manager.storage.failover;
+
+import dev.muster.api.Durations;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.label.VolumeLabels;
+import dev.muster.manager.service.placement.HostAnswers;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.Leases;
+import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeState;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.storage.Destinations;
+import dev.muster.manager.storage.FailoverStep;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Makes the {@link FailoverPlan}s of all slots with the label. Reads all services. One thread, one state. */
+public final class Failovers {
+    /** After the 15 s until a node is down and the 20 s of a fence, a task has a quarter of a minute to start. */
+    private static final Duration SILENT_HOST = Duration.ofSeconds(10);
+
+    /** A host that runs may still serve, and its daemon may return. */
+    private static final Duration RUNNING_HOST = Duration.ofMinutes(3);
+
+    /** From the beginning of a failover to the end of the lease, and from the loss of a host to that beginning. */
+    private static final Duration FENCING = Duration.ofSeconds(25);
+
+    private static final Duration NOTICING = Duration.ofSeconds(25);
+    private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration RETRY = Duration.ofSeconds(20);
+
+    private final ClusterState state;
+    private final Instant now;
+    private Optional<Map<String, List<VolumeGroup.Use>>> uses = Optional.empty();
+
+    private Failovers(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+    }
+
+    /** One for each slot that has a node, unless its service is stopped. */
+    public static List<FailoverPlan> all(ClusterState state, Instant now) {
+        return new Failovers(state, now).plans(_ -> true);
+    }
+
+    /** Those whose home is down. */
+    public static List<FailoverPlan> ofLostHomes(ClusterState state, Instant now) {
+        return new Failovers(state, now).plans(id -> NodeEligibility.isDown(state.node(id)));
+    }
+
+    private List<FailoverPlan> plans(Predicate<String> homes) {
+        var plans = new ArrayList<FailoverPlan>();
+        for (var service : state.services().values()) {
+            if (!FailoverLabel.LABEL.isIn(service.getSpec()) || service.hasStopped() || service.getPendingDelete()) {
+                continue;
+            }
+            for (var slot : state.slots(service.getId()).values()) {
+                var tasks = slot.values();
+                var task = tasks.stream()
+                        .filter(one -> Leases.blocksSlot(state, one))
+                        .findFirst()
+                        .or(() -> tasks.stream().filter(TaskStates::active).findFirst());
+                if (task.isPresent() && tasks.stream().anyMatch(TaskStates::active)) {
+                    var names = boundVolumes(state, task.get());
+                    var home = names.stream()
+                            .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                            .filter(VolumeRecords::hasHome)
+                            .map(Volume::getHome)
+                            .findFirst()
+                            .orElse(task.get().getNodeId());
+                    if (!home.isEmpty() && homes.test(home)) {
+                        plans.add(
+                                names.isEmpty()
+                                        ? onSharedStorage(service, task.get())
+                                        : withVolumes(service, task.get().getSlot(), names.getFirst(), home));
+                    }
+                }
+            }
+        }
+        return plans;
+    }
+
+    /** The local volumes for which the next task of this one's slot would wait. */
+    public static List<String> boundVolumes(ClusterState state, Task task) {
+        var service = state.service(task.getServiceId()).orElseThrow();
+        return HomeVolumes.exclusive(service.getSpec(), revision(state, service), task.getSlot()).stream()
+                .filter(name -> Stream.ofNullable(state.volumes().get(name)).anyMatch(VolumeRecords::hasHome)
+                        || state.nodesWithVolume(name).contains(task.getNodeId()))
+                .toList();
+    }
+
+    private static ServiceRevision revision(ClusterState state, Service service) {
+        return state.revision(service.getId(), service.getRevision()).orElseThrow();
+    }
+
+    /** The node with the copies of the task's volumes. On shared storage, a node stays chosen while the task fits there. */
+    public static String standbyNode(ClusterState state, Task task) {
+        if (!Leases.protects(state, task) || TaskStates.extra(task)) {
+            return "";
+        }
+        var names = boundVolumes(state, task);
+        if (!names.isEmpty()) {
+            return Stream.ofNullable(state.volumes().get(names.getFirst()))
+                    .map(volume -> NewestCopy.of(state, volume).standbyNode())
+                    .filter(id -> !id.equals(task.getNodeId()))
+                    .findFirst()
+                    .orElse("");
+        }
+        var destinations = new Destinations(state);
+        var group = alone(state, task);
+        return state.node(task.getLease().getStandbyNode())
+                .filter(node -> isUndecided(node)
+                        || destinations.obstacle(group, List.of(), node).isEmpty())
+                .map(Node::getId)
+                .or(() -> destinations.choose(group, List.of(), task.getNodeId()))
+                .orElse("");
+    }
+
+    private static boolean isUndecided(Node node) {
+        var status = node.getStatus().getState();
+        return status != NodeState.NODE_READY && status != NodeState.NODE_DOWN;
+    }
+
+    private static VolumeGroup alone(ClusterState state, Task task) {
+        var service = state.service(task.getServiceId()).orElseThrow();
+        var tasks = List.copyOf(state.tasksBySlot(task.getServiceId(), task.getSlot()));
+        return new VolumeGroup(
+                Set.of(),
+                List.of(new VolumeGroup.Use(
+                        service,
+                        revision(state, service),
+                        task.getSlot(),
+                        tasks,
+                        List.of(),
+                        List.of(),
+                        task.getNodeId())));
+    }
+
+    private FailoverPlan onSharedStorage(Service service, Task task) {
+        var home = task.getNodeId();
+        var standby = standbyNode(state, task);
+        var writers = Leases.blocksSlot(state, task) || !task.hasLease() ? List.of(task) : List.<Task>of();
+        boolean underWay = task.getFence().getAutomatic();
+        var obstacle = notFreezable(writers);
+        if (!TaskStates.stopRequested(task)) {
+            obstacle = obstacle.or(() -> standby.isEmpty()
+                            ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
+                            : Optional.empty())
+                    .or(() -> sharedClusterVolume(task))
+                    .or(() -> tooSoon(service, task.getSlot()))
+                    .or(() -> widerFailure(home));
+        }
+        // A task that is to stop anyway serves nobody, so nothing is gained by waiting.
+        var beginsAt = beginning(home).filter(_ -> !underWay).map(at -> TaskStates.stopRequested(task) ? now : at);
+        return new FailoverPlan(
+                service,
+                task.getSlot(),
+                home,
+                standby,
+                List.of(),
+                writers,
+                Optional.empty(),
+                maxLoss(service),
+                obstacle.filter(_ -> !underWay),
+                beginsAt,
+                underWay);
+    }
+
+    private FailoverPlan withVolumes(Service service, long slot, String name, String home) {
+        uses = uses.or(() -> Optional.of(VolumeGroup.uses(state)));
+        var group = VolumeGroup.of(state, uses.orElseThrow(), name, home);
+        var volumes = group.records(state);
+        var copies =
+                volumes.stream().map(volume -> NewestCopy.of(state, volume)).toList();
+        var standby = copies.stream().map(NewestCopy::standbyNode).findFirst().orElse("");
+        var dataAt = copies.stream()
+                .flatMap(copy -> copy.standby().stream())
+                .map(copy -> Timestamps.instant(copy.getAt()))
+                .min(Comparator.naturalOrder());
+        var labelled = group.uses().stream()
+                .filter(use -> FailoverLabel.LABEL.isIn(use.service().getSpec()))
+                .toList();
+        var maxLoss = labelled.stream().map(use -> maxLoss(use.service())).reduce(maxLoss(service), Durations::min);
+        var writers = FailoverStep.writers(state, group.names(), home);
+        var switching = Operations.active(state).stream()
+                .filter(one -> StorageOperations.switches(one)
+                        && one.getFrom().equals(home)
+                        && one.getStep() != StorageOperation.Step.STARTING)
+                .filter(one -> StorageOperations.names(one).stream().anyMatch(group.names()::contains))
+                .findFirst();
+        boolean underWay = switching.filter(StorageOperation::hasMaxLoss).isPresent();
+        var beginsAt = beginning(home).filter(_ -> !underWay);
+        var leaseEnd = beginsAt.map(at -> at.isAfter(now) ? at : now)
+                .orElse(now.plus(NOTICING))
+                .plus(FENCING);
+        var obstacle = state.node(home).isEmpty() ? Optional.of("its node was removed") : Optional.<String>empty();
+        obstacle = obstacle.or(() -> switching
+                        .filter(_ -> beginsAt.isPresent())
+                        .map(one -> "the " + Operations.title(state, one) + " is under way"))
+                .or(() -> cancelled(group, home))
+                .or(() -> notCopied(group, home, standby))
+                .or(() -> notFreezable(writers))
+                .or(() -> FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss))
+                .or(() -> new Destinations(state)
+                        .obstacle(group, group.names(), state.node(standby).orElseThrow()))
+                .or(() -> writers.stream()
+                        .flatMap(task -> sharedClusterVolume(task).stream())
+                        .findFirst())
+                .or(() -> labelled.stream()
+                        .flatMap(use -> tooSoon(use.service(), use.slot()).stream())
+                        .findFirst())
+                .or(() -> widerFailure(home))
+                .or(() -> failedAttempt(group, home));
+        return new FailoverPlan(
+                service,
+                slot,
+                home,
+                standby,
+                volumes,
+                writers,
+                dataAt,
+                maxLoss,
+                obstacle.filter(_ -> !underWay),
+                beginsAt,
+                underWay);
+    }
+
+    private static Duration maxLoss(Service service) {
+        return FailoverLabel.maxLoss(service.getSpec()).orElseThrow();
+    }
+
+    /** When the wait for a home that is down ends. */
+    private Optional<Instant> beginning(String home) {
+        return state.node(home)
+                .filter(node -> NodeEligibility.isDown(Optional.of(node)))
+                .map(Node::getStatus)
+                .map(status -> {
+                    var answers = HostAnswers.of(state, home);
+                    boolean silent = !answers.isAlive()
+                            && !answers.pending()
+                            && !answers.unanswered().isEmpty();
+                    return Collections.max(List.of(
+                            Timestamps.instant(status.getSince()).plus(silent ? SILENT_HOST : RUNNING_HOST),
+                            Timestamps.instant(status.getExpectedUntil())));
+                });
+    }
+
+    /** Why one of the volumes could not get its copy on the standby node. */
+    private Optional<String> notCopied(VolumeGroup group, String home, String standby) {
+        for (var name : group.names()) {
+            var volume = state.volumeIndex().explicit().getOrDefault(name, Volume.getDefaultInstance());
+            var copy = NewestCopy.of(state, volume);
+            var reason = "";
+            if (!volume.getHome().equals(home) || copy.standby().isEmpty()) {
+                reason = volume.getPolicy().hasStandby()
+                        ? "has no standby copy yet"
+                        : "has no standby copy: give it the label " + VolumeLabels.STANDBY.key();
+            } else if (!CopyList.isReachable(state, copy.standby().get())) {
+                reason = "has its standby copy on " + NodeName.of(state, copy.standbyNode())
+                        + ", which is down or cannot use it";
+            } else if (!copy.standbyNode().equals(standby) || standby.equals(home)) {
+                reason = "has no standby copy beside those of the other volumes yet";
+            } else if (volume.hasDivergence() || copy.isBetterElsewhere()) {
+                reason = "may have newer data on another node, so a person has to choose";
+            } else if (VolumeState.isUnheard(state, standby)) {
+                reason = "has its standby copy on " + NodeName.of(state, standby) + ", which has not reported it yet";
+            }
+            if (!reason.isEmpty()) {
+                return Optional.of("volume " + name + " " + reason);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> notFreezable(List<Task> writers) {
+        return writers.stream()
+                .flatMap(task ->
+                        FailoverStep.notFreezable(state, task)
+                                .map(text -> leaseTrouble(task).orElse(text))
+                                .stream())
+                .findFirst();
+    }
+
+    /** What is known about a lease that is not enforced. */
+    private Optional<String> leaseTrouble(Task task) {
+        if (!Leases.protects(state, task)
+                || Leases.isEnforced(task)
+                || state.node(task.getNodeId()).isEmpty()) {
+            return Optional.empty();
+        }
+        var report = Leases.report(state, task);
+        var host = NodeName.of(state, task.getNodeId());
+        var silent = report.getSilentList().stream()
+                .map(id -> NodeName.of(state, id))
+                .toList();
+        return Witnesses.of(state, task, task.getLease().getStandbyNode())
+                .shortage()
+                .or(() -> Optional.of(report.getProblem())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> "the task has no guard on " + host + ": " + text))
+                .or(() -> silent.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of("the task's guard on " + host + " gets no answer from " + Words.few(silent)
+                                + ": check that the data path port is open between them"));
+    }
+
+    /** Detaching a cluster volume takes it from all tasks of the node. */
+    private Optional<String> sharedClusterVolume(Task task) {
+        return state.tasksByNode(task.getNodeId()).values().stream()
+                .filter(other -> TaskStates.holds(other) && !Leases.protects(state, other))
+                .flatMap(other -> other.getClusterVolumesMap().values().stream()
+                        .filter(task.getClusterVolumesMap()::containsValue)
+                        .map(name -> "a task of " + other.getServiceName() + " uses volume " + name
+                                + " there too, and has no guard"))
+                .findFirst();
+    }
+
+    private Optional<String> tooSoon(Service service, long slot) {
+        return service.getFailoversList().stream()
+                .filter(last -> last.getSlot() == slot
+                        && Duration.between(Timestamps.instant(last.getAt()), now)
+                                        .abs()
+                                        .compareTo(PAUSE)
+                                < 0)
+                .findFirst()
+                .map(last -> "it has failed over at " + StorageOperations.time(last.getAt())
+                        + ", and does so at most once an hour");
+    }
+
+    /** If much fails at once, the cause is probably not the hosts. */
+    private Optional<String> widerFailure(String home) {
+        long down = state.nodes().values().stream()
+                .filter(node -> node.getId().equals(home) || node.getStatus().getState() == NodeState.NODE_DOWN)
+                .count();
+        if (2 * down >= state.nodes().size()) {
+            return Optional.of("with " + NodeName.of(state, home) + ", " + down + " of the "
+                    + state.nodes().size()
+                    + " nodes are down, and it must be fewer than half: remove those that are gone for good");
+        }
+        return Stream.concat(
+                        Operations.active(state).stream()
+                                .filter(one -> one.hasMaxLoss()
+                                        && one.getStep() != StorageOperation.Step.STARTING
+                                        && !NodeEligibility.unreachable(state.node(one.getTo())))
+                                .map(StorageOperation::getFrom),
+                        state.taskQueries().fencedTasks().stream()
+                                .filter(task -> task.getFence().getAutomatic() && Fences.isPending(task))
+                                .map(Task::getNodeId))
+                .filter(other -> !other.equals(home) && NodeEligibility.isDown(state.node(home)))
+                .findFirst()
+                .map(other -> "the failover from " + NodeName.of(state, other) + " comes first");
+    }
+
+    private Optional<String> cancelled(VolumeGroup group, String home) {
+        return attempts(group, home)
+                .filter(one -> one.getReason().getCode() == Code.ON_REQUEST)
+                .findFirst()
+                .map(_ -> "its failover was cancelled");
+    }
+
+    private Optional<String> failedAttempt(VolumeGroup group, String home) {
+        return attempts(group, home)
+                .filter(one -> Timestamps.instant(one.getStepAt()).plus(RETRY).isAfter(now))
+                .findFirst()
+                .map(one -> "the last attempt has failed, and is repeated: " + one.getError());
+    }
+
+    /** The failovers of these volumes that have failed since their home has been down. */
+    private Stream<StorageOperation> attempts(VolumeGroup group, String home) {
+        var since = state.node(home)
+                .filter(node -> NodeEligibility.isDown(Optional.of(node)))
+                .map(node -> Timestamps.instant(node.getStatus().getSince()));
+        return state.operations().values().stream()
+                .filter(one -> one.hasMaxLoss()
+                        && one.getStep() == StorageOperation.Step.FAILED
+                        && one.getFrom().equals(home))
+                .filter(one -> since.filter(Timestamps.instant(one.getStepAt())::isAfter)
+                        .isPresent())
+                .filter(one -> StorageOperations.names(one).stream().anyMatch(group.names()::contains));
+    }
+}
