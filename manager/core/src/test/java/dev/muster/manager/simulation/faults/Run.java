@@ -8,6 +8,7 @@ import java.util.Optional;
  * The result of one seed.
  *
  * @param failure the rule that was broken and how, if one was
+ * @param digest equal for equal runs
  * @param seen how often each difficult case occurred
  * @param lastEvents what happened before it failed
  */
@@ -26,18 +27,28 @@ record Run(
     record Failure(Optional<Rule> rule, String what, Throwable cause) {}
 
     static Run of(long seed, Plant plant) {
-        var world = new World(seed, plant);
+        return of(seed, new World(seed, plant));
+    }
+
+    static Run of(long seed, Scenario scenario) {
+        var cluster = scenario.cluster();
         Optional<Failure> failure = Optional.empty();
         try {
-            world.run();
+            scenario.run();
+            cluster.history.replay();
         } catch (Violation e) {
             failure = Optional.of(new Failure(Optional.of(e.rule()), String.valueOf(e.getMessage()), e));
         } catch (RuntimeException | AssertionError e) {
             failure = Optional.of(new Failure(Optional.empty(), e.toString(), e));
+        } finally {
+            cluster.close();
         }
         // The events of successful runs are not kept: there are too many such runs.
-        var lastEvents = failure.isPresent() ? world.lastEvents() : List.<String>of();
-        return new Run(seed, failure, world.entries(), world.digest(), world.seen(), lastEvents);
+        var lastEvents = failure.isPresent() ? cluster.events.last() : List.<String>of();
+        var history = cluster.history;
+        long digest = cluster.events.digest() * 31 + history.current().version();
+        return new Run(
+                seed, failure, history.length(), digest, history.coverage().counts(), lastEvents);
     }
 
     /** A human-readable report with all that is needed for debugging. */

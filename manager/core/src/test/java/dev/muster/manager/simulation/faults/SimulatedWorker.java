@@ -5,25 +5,19 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Durations;
 import dev.muster.api.Generation;
-import dev.muster.api.Ids;
 import dev.muster.api.NodeDescription;
-import dev.muster.api.ServiceRevision;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.table.KnownTables;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +43,10 @@ final class SimulatedWorker {
     // The journal
     private Map<AssignmentKey, Assignment> assigned = new TreeMap<>(DispatcherDriver.KEYS);
     private Generation newest = Generation.getDefaultInstance();
-    private final Map<String, SimulatedTask> tasks = new TreeMap<>();
+    private final WorkerTasks tasks;
 
     // Of one life of the agent
     private final Map<String, TaskStatus> outbox = new LinkedHashMap<>();
-    private final Set<String> stepping = new HashSet<>();
     private @Nullable Session session;
     private Optional<String> hint = Optional.empty();
     private Duration pause = FIRST_PAUSE;
@@ -69,6 +62,7 @@ final class SimulatedWorker {
         this.network = network;
         this.managers = managers;
         this.containers = containers;
+        this.tasks = new WorkerTasks(host, containers, this::offer, outbox::remove);
         host.afterAtMost(MAX_PAUSE, this::connect);
     }
 
@@ -78,6 +72,10 @@ final class SimulatedWorker {
 
     String nodeId() {
         return host.name();
+    }
+
+    NodeDescription description() {
+        return description;
     }
 
     Map<AssignmentKey, Assignment> assigned() {
@@ -93,7 +91,6 @@ final class SimulatedWorker {
         host.kill();
         session = null;
         outbox.clear();
-        stepping.clear();
     }
 
     /** The host loses its power. */
@@ -108,17 +105,9 @@ final class SimulatedWorker {
         host.start();
         hint = Optional.empty();
         pause = FIRST_PAUSE;
-        for (var task : List.copyOf(tasks.values())) {
-            boolean began = !TaskStates.before(task.state(), TaskState.TASK_STARTING);
-            if (began && !task.ended() && !containers.runs(task.task().getId())) {
-                reach(task, TaskState.TASK_FAILED);
-            }
-            carryOn(task);
-        }
+        tasks.resume();
         connect();
     }
-
-    // Sessions
 
     private void connect() {
         var name = hint.orElseGet(
@@ -236,9 +225,9 @@ final class SimulatedWorker {
             newest = generation;
             SimulatedWorker.this.assigned = DispatcherDriver.apply(SimulatedWorker.this.assigned, whole);
             known = KnownTables.NONE;
-            take();
+            tasks.take(SimulatedWorker.this.assigned.values());
             if (first) {
-                sayAgain();
+                tasks.sayAgain();
             }
             stream.acknowledge(generation);
         }
@@ -272,7 +261,7 @@ final class SimulatedWorker {
             if (current() && status.getCode() == Status.Code.NOT_FOUND) {
                 // The node was removed.
                 SimulatedWorker.this.assigned = new TreeMap<>(DispatcherDriver.KEYS);
-                take();
+                tasks.take(SimulatedWorker.this.assigned.values());
             }
             lost(this, leader);
         }
@@ -281,89 +270,6 @@ final class SimulatedWorker {
     private static int compareLeadership(Generation left, Generation right) {
         int byEpoch = Long.compare(left.getEpoch(), right.getEpoch());
         return byEpoch != 0 ? byEpoch : Long.compare(left.getTerm(), right.getTerm());
-    }
-
-    // Tasks
-
-    /** Brings the tasks in line with what is assigned. */
-    private void take() {
-        var named = new TreeMap<String, SimulatedTask>();
-        for (var item : assigned.values()) {
-            if (item.hasTask()) {
-                var task = item.getTask();
-                var revision = revision(Ids.revision(task));
-                var known = tasks.computeIfAbsent(task.getId(), _ -> new SimulatedTask(task, revision));
-                known.assign(task, revision);
-                named.put(task.getId(), known);
-            }
-        }
-        for (var task : List.copyOf(tasks.values())) {
-            if (!named.containsKey(task.task().getId())) {
-                task.unassign();
-            }
-            carryOn(task);
-        }
-    }
-
-    private ServiceRevision revision(String id) {
-        return assigned.values().stream()
-                .filter(Assignment::hasRevision)
-                .map(Assignment::getRevision)
-                .filter(revision -> revision.getId().equals(id))
-                .findFirst()
-                .orElseThrow(() ->
-                        new Violation(Rule.CONVERGENCE, nodeId() + " is assigned a task without its revision " + id));
-    }
-
-    /** The last report to the managers may be out of date. */
-    private void sayAgain() {
-        for (var task : tasks.values()) {
-            if (task.wanted() && TaskStates.before(task.task().getStatus().getState(), task.state())) {
-                offer(task);
-            }
-        }
-    }
-
-    /** One step of a task at a time; a stop does not wait for the end of what a container does. */
-    private void carryOn(SimulatedTask task) {
-        var id = task.task().getId();
-        if (task.ended()) {
-            if (!task.wanted()) {
-                tasks.remove(id);
-                outbox.remove(id);
-            }
-            return;
-        }
-        var key = task.stopping() ? id + " stop" : id;
-        if (stepping.contains(key)) {
-            return;
-        }
-        task.next(host.random()).ifPresent(step -> {
-            stepping.add(key);
-            host.after(step.after(), () -> {
-                stepping.remove(key);
-                if (!task.ended() && TaskStates.mayObserve(task.state(), step.state())) {
-                    boolean overtaken = task.stopping() && !key.endsWith(" stop") && !TaskStates.terminal(step.state());
-                    if (!overtaken) {
-                        reach(task, step.state());
-                    }
-                }
-                carryOn(task);
-            });
-        });
-    }
-
-    private void reach(SimulatedTask task, TaskState state) {
-        var id = task.task().getId();
-        if (state == TaskState.TASK_STARTING) {
-            containers.start(host.name(), task.task());
-        } else if (TaskStates.terminal(state)) {
-            containers.end(id);
-        }
-        task.reach(state, host);
-        if (task.wanted()) {
-            offer(task);
-        }
     }
 
     private void offer(SimulatedTask task) {
