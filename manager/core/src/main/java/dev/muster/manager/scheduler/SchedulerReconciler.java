@@ -5,7 +5,6 @@ import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.PlacementLabels;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
@@ -119,11 +118,9 @@ public final class SchedulerReconciler implements ControlLoop {
         state.taskQueries().fencedTasks().stream()
                 .filter(task -> touched.ids(Kind.KIND_TASK).contains(task.getId()))
                 .forEach(task -> released.add(task.getServiceId()));
-        touched.services().stream()
-                .filter(id -> state.service(id)
-                        .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()))
-                        .isPresent())
-                .forEach(id -> released.add(id));
+        state.taskQueries().leasedTasks().stream()
+                .filter(task -> task.getNodeId().isEmpty())
+                .forEach(task -> released.add(task.getServiceId()));
         for (var serviceId : released) {
             // '/' follows '.' directly.
             state.taskQueries()

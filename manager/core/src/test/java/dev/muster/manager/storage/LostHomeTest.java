@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Availability;
 import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.ClusterVolume;
+import dev.muster.api.ClusterVolumeSpec;
+import dev.muster.api.CsiReport;
+import dev.muster.api.CsiWork;
+import dev.muster.api.Driver;
 import dev.muster.api.Failover;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.GuardReport;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
@@ -24,6 +30,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fence ends 30 s after it was set here, once its lease has ended. */
@@ -56,8 +63,8 @@ class LostHomeTest {
     }
 
     private void assertNoSuccessorRuns(Task old) {
-        assertThat(nodes.simulation.tasks("db"))
-                .filteredOn(task -> TaskStates.reached(task, TaskState.TASK_STARTING))
+        assertThat(nodes.state().tasks().values())
+                .filteredOn(task -> TaskStates.reached(task, TaskState.TASK_STARTING) && !TaskStates.ended(task))
                 .extracting(Task::getId)
                 .containsExactly(old.getId());
     }
@@ -252,7 +259,7 @@ class LostHomeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"update", "drain", "scale"})
+    @ValueSource(strings = {"update", "drain", "scale", "remove"})
     void noOtherWayStartsASuccessorBeforeTheLeaseHasEnded(String way) {
         var old = deploy(false);
         nodes.slow.add("node1");
@@ -260,6 +267,11 @@ class LostHomeTest {
         switch (way) {
             case "update" -> nodes.simulation.update("db", spec -> Specs.image(spec, "db:2"));
             case "drain" -> nodes.simulation.availability(old.getNodeId(), Availability.AVAILABILITY_DRAIN);
+            case "remove" -> {
+                nodes.simulation.remove("db");
+                nodes.run(2);
+                nodes.simulation.create(FailoverCluster.shared("db"));
+            }
             default -> {
                 nodes.simulation.scale("db", 0);
                 nodes.run(2);
@@ -273,6 +285,61 @@ class LostHomeTest {
         nodes.slow.clear();
         nodes.run(10);
         assertThat(task()).matches(TaskStates::runs);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SINGLE", "MULTI"})
+    void aClusterVolumeIsDetachedFirst(ClusterVolumeSpec.Scope scope) {
+        for (var id : nodes.state().nodes().keySet()) {
+            nodes.simulation.node(id, node -> {
+                node.getDescriptionBuilder()
+                        .addCsiDriversBuilder()
+                        .setName("san")
+                        .setNodeId(id)
+                        .setController(true);
+                return node;
+            });
+        }
+        var volume = ClusterVolume.newBuilder().setId("data");
+        volume.getCreatedBuilder().setId("data");
+        volume.getSpecBuilder()
+                .setScope(scope)
+                .setSharing(ClusterVolumeSpec.Sharing.ALL)
+                .setDriver(Driver.newBuilder().setName("san"))
+                .getAnnotationsBuilder()
+                .setName("data");
+        nodes.simulation.put(volume.build());
+        var spec = FailoverCluster.shared("db");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.CLUSTER)
+                .setSource("data")
+                .setTarget("/data");
+        var old = nodes.deploy(spec);
+        var standby = old.getLease().getStandbyNode();
+        List.of(old.getNodeId(), standby).forEach(this::finishCsiWork);
+        assertThat(obstacle()).isEmpty();
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(20);
+        assertThat(CsiWorks.of(nodes.state(), standby)).isEmpty();
+        nodes.run(100);
+        assertNoSuccessorRuns(old);
+        assertThat(CsiWorks.of(nodes.state(), standby))
+                .extracting(CsiWork::getType)
+                .containsExactly(CsiWork.Type.DETACH);
+
+        finishCsiWork(standby);
+        nodes.run(10);
+        assertFailedOver(old);
+    }
+
+    private void finishCsiWork(String nodeId) {
+        for (var work : CsiWorks.of(nodes.state(), nodeId)) {
+            var report = CsiReport.newBuilder().setWorkId(work.getId()).build();
+            CsiWorks.reported(nodes.state(), nodeId, report, nodes.simulation.now())
+                    .ifPresent(nodes.simulation::replace);
+        }
     }
 
     @Test

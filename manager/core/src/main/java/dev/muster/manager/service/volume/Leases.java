@@ -1,8 +1,11 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.ClusterVolumes;
+import dev.muster.api.CsiWork;
 import dev.muster.api.GuardReport;
 import dev.muster.api.LeaseGrant;
 import dev.muster.api.LeaseReport;
+import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -12,6 +15,7 @@ import dev.muster.api.WitnessList;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -140,15 +144,34 @@ public final class Leases {
         return protects(state, task)
                 && TaskStates.holds(task)
                 && task.getDesiredState() != TaskState.TASK_READY
-                && (!task.hasFence() || Fences.isPending(task));
+                && (!task.hasFence() || Fences.isPending(task) || awaitsDetaching(state, task));
     }
 
-    /** The earlier task of the slot that keeps this one from starting. */
+    /** A frozen task's host may still have writes in its cache. Only the storage can refuse them. */
+    private static boolean awaitsDetaching(ClusterState state, Task task) {
+        if (!task.getFence().getAutomatic()) {
+            return false;
+        }
+        var sources = ClusterVolumes.mounts(state.revision(task).getTask()).stream()
+                .map(Mount::getSource)
+                .toList();
+        return task.getClusterVolumesCount() > 0
+                || state.clusterVolumes().values().stream()
+                        .filter(volume -> !Collections.disjoint(ClusterVolumes.sources(volume), sources))
+                        .flatMap(volume -> volume.getAttachmentsList().stream())
+                        .anyMatch(one -> one.getNodeId().equals(task.getNodeId())
+                                && one.getStep().getType() == CsiWork.Type.DETACH);
+    }
+
+    /** The earlier task of the slot that keeps this one from starting. It may be of a removed service with the same name. */
     public static Optional<Task> blocker(ClusterState state, Task task) {
-        if (!task.hasLease() || TaskStates.extra(task)) {
+        if (!protects(state, task) || TaskStates.extra(task)) {
             return Optional.empty();
         }
-        return state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
+        return state.taskQueries().leasedTasks().stream()
+                .filter(other -> other.getServiceName().equals(task.getServiceName())
+                        && other.getSlot() == task.getSlot()
+                        && !TaskStates.extra(other))
                 .filter(other -> !other.getId().equals(task.getId()) && blocksSlot(state, other))
                 .findFirst();
     }

@@ -3,7 +3,6 @@ package dev.muster.manager.storage.failover;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
@@ -14,10 +13,8 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.VolumeLabels;
-import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.NewestCopy;
@@ -33,7 +30,6 @@ import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,26 +40,19 @@ import java.util.stream.Stream;
 
 /** Makes the {@link FailoverPlan}s of all slots with the label. Reads all services. One thread, one state. */
 public final class Failovers {
-    /** After the 15 s until a node is down and the 20 s of a fence, a task has a quarter of a minute to start. */
-    private static final Duration SILENT_HOST = Duration.ofSeconds(10);
-
-    /** A host that runs may still serve, and its daemon may return. */
-    private static final Duration RUNNING_HOST = Duration.ofMinutes(3);
-
     /** From the beginning of a failover to the end of the lease, and from the loss of a host to that beginning. */
     private static final Duration FENCING = Duration.ofSeconds(25);
 
     private static final Duration NOTICING = Duration.ofSeconds(25);
-    private static final Duration PAUSE = Duration.ofHours(1);
-    private static final Duration RETRY = Duration.ofSeconds(20);
-
     private final ClusterState state;
     private final Instant now;
+    private final FailoverLimits limits;
     private Optional<Map<String, List<VolumeGroup.Use>>> uses = Optional.empty();
 
     private Failovers(ClusterState state, Instant now) {
         this.state = state;
         this.now = now;
+        this.limits = new FailoverLimits(state, now);
     }
 
     /** One for each slot that has a node, unless its service is stopped. */
@@ -85,11 +74,11 @@ public final class Failovers {
             for (var slot : state.slots(service.getId()).values()) {
                 var tasks = slot.values();
                 var task = tasks.stream()
-                        .filter(one -> Leases.blocksSlot(state, one))
+                        .filter(TaskStates::active)
                         .findFirst()
-                        .or(() -> tasks.stream().filter(TaskStates::active).findFirst());
-                if (task.isPresent() && tasks.stream().anyMatch(TaskStates::active)) {
-                    var names = boundVolumes(state, task.get());
+                        .map(wanted -> Leases.blocker(state, wanted).orElse(wanted));
+                if (task.isPresent()) {
+                    var names = boundVolumes(state, service, task.get());
                     var home = names.stream()
                             .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
                             .filter(VolumeRecords::hasHome)
@@ -109,8 +98,7 @@ public final class Failovers {
     }
 
     /** The local volumes for which the next task of this one's slot would wait. */
-    public static List<String> boundVolumes(ClusterState state, Task task) {
-        var service = state.service(task.getServiceId()).orElseThrow();
+    private static List<String> boundVolumes(ClusterState state, Service service, Task task) {
         return HomeVolumes.exclusive(service.getSpec(), revision(state, service), task.getSlot()).stream()
                 .filter(name -> Stream.ofNullable(state.volumes().get(name)).anyMatch(VolumeRecords::hasHome)
                         || state.nodesWithVolume(name).contains(task.getNodeId()))
@@ -126,7 +114,7 @@ public final class Failovers {
         if (!Leases.protects(state, task) || TaskStates.extra(task)) {
             return "";
         }
-        var names = boundVolumes(state, task);
+        var names = boundVolumes(state, state.service(task.getServiceId()).orElseThrow(), task);
         if (!names.isEmpty()) {
             return Stream.ofNullable(state.volumes().get(names.getFirst()))
                     .map(volume -> NewestCopy.of(state, volume).standbyNode())
@@ -175,11 +163,12 @@ public final class Failovers {
                             ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
                             : Optional.empty())
                     .or(() -> sharedClusterVolume(task))
-                    .or(() -> tooSoon(service, task.getSlot()))
-                    .or(() -> widerFailure(home));
+                    .or(() -> limits.tooSoon(service, task.getSlot()))
+                    .or(() -> limits.widerFailure(home));
         }
         // A task that is to stop anyway serves nobody, so nothing is gained by waiting.
-        var beginsAt = beginning(home).filter(_ -> !underWay).map(at -> TaskStates.stopRequested(task) ? now : at);
+        var beginsAt =
+                limits.beginning(home).filter(_ -> !underWay).map(at -> TaskStates.stopRequested(task) ? now : at);
         return new FailoverPlan(
                 service,
                 task.getSlot(),
@@ -217,7 +206,7 @@ public final class Failovers {
                 .filter(one -> StorageOperations.names(one).stream().anyMatch(group.names()::contains))
                 .findFirst();
         boolean underWay = switching.filter(StorageOperation::hasMaxLoss).isPresent();
-        var beginsAt = beginning(home).filter(_ -> !underWay);
+        var beginsAt = limits.beginning(home).filter(_ -> !underWay);
         var leaseEnd = beginsAt.map(at -> at.isAfter(now) ? at : now)
                 .orElse(now.plus(NOTICING))
                 .plus(FENCING);
@@ -225,7 +214,7 @@ public final class Failovers {
         obstacle = obstacle.or(() -> switching
                         .filter(_ -> beginsAt.isPresent())
                         .map(one -> "the " + Operations.title(state, one) + " is under way"))
-                .or(() -> cancelled(group, home))
+                .or(() -> limits.cancelled(group, home))
                 .or(() -> notCopied(group, home, standby))
                 .or(() -> notFreezable(writers))
                 .or(() -> FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss))
@@ -235,10 +224,10 @@ public final class Failovers {
                         .flatMap(task -> sharedClusterVolume(task).stream())
                         .findFirst())
                 .or(() -> labelled.stream()
-                        .flatMap(use -> tooSoon(use.service(), use.slot()).stream())
+                        .flatMap(use -> limits.tooSoon(use.service(), use.slot()).stream())
                         .findFirst())
-                .or(() -> widerFailure(home))
-                .or(() -> failedAttempt(group, home));
+                .or(() -> limits.widerFailure(home))
+                .or(() -> limits.failedAttempt(group, home));
         return new FailoverPlan(
                 service,
                 slot,
@@ -255,22 +244,6 @@ public final class Failovers {
 
     private static Duration maxLoss(Service service) {
         return FailoverLabel.maxLoss(service.getSpec()).orElseThrow();
-    }
-
-    /** When the wait for a home that is down ends. */
-    private Optional<Instant> beginning(String home) {
-        return state.node(home)
-                .filter(node -> NodeEligibility.isDown(Optional.of(node)))
-                .map(Node::getStatus)
-                .map(status -> {
-                    var answers = HostAnswers.of(state, home);
-                    boolean silent = !answers.isAlive()
-                            && !answers.pending()
-                            && !answers.unanswered().isEmpty();
-                    return Collections.max(List.of(
-                            Timestamps.instant(status.getSince()).plus(silent ? SILENT_HOST : RUNNING_HOST),
-                            Timestamps.instant(status.getExpectedUntil())));
-                });
     }
 
     /** Why one of the volumes could not get its copy on the standby node. */
@@ -341,69 +314,5 @@ public final class Failovers {
                         .map(name -> "a task of " + other.getServiceName() + " uses volume " + name
                                 + " there too, and has no guard"))
                 .findFirst();
-    }
-
-    private Optional<String> tooSoon(Service service, long slot) {
-        return service.getFailoversList().stream()
-                .filter(last -> last.getSlot() == slot
-                        && Duration.between(Timestamps.instant(last.getAt()), now)
-                                        .abs()
-                                        .compareTo(PAUSE)
-                                < 0)
-                .findFirst()
-                .map(last -> "it has failed over at " + StorageOperations.time(last.getAt())
-                        + ", and does so at most once an hour");
-    }
-
-    /** If much fails at once, the cause is probably not the hosts. */
-    private Optional<String> widerFailure(String home) {
-        long down = state.nodes().values().stream()
-                .filter(node -> node.getId().equals(home) || node.getStatus().getState() == NodeState.NODE_DOWN)
-                .count();
-        if (2 * down >= state.nodes().size()) {
-            return Optional.of("with " + NodeName.of(state, home) + ", " + down + " of the "
-                    + state.nodes().size()
-                    + " nodes are down, and it must be fewer than half: remove those that are gone for good");
-        }
-        return Stream.concat(
-                        Operations.active(state).stream()
-                                .filter(one -> one.hasMaxLoss()
-                                        && one.getStep() != StorageOperation.Step.STARTING
-                                        && !NodeEligibility.unreachable(state.node(one.getTo())))
-                                .map(StorageOperation::getFrom),
-                        state.taskQueries().fencedTasks().stream()
-                                .filter(task -> task.getFence().getAutomatic() && Fences.isPending(task))
-                                .map(Task::getNodeId))
-                .filter(other -> !other.equals(home) && NodeEligibility.isDown(state.node(home)))
-                .findFirst()
-                .map(other -> "the failover from " + NodeName.of(state, other) + " comes first");
-    }
-
-    private Optional<String> cancelled(VolumeGroup group, String home) {
-        return attempts(group, home)
-                .filter(one -> one.getReason().getCode() == Code.ON_REQUEST)
-                .findFirst()
-                .map(_ -> "its failover was cancelled");
-    }
-
-    private Optional<String> failedAttempt(VolumeGroup group, String home) {
-        return attempts(group, home)
-                .filter(one -> Timestamps.instant(one.getStepAt()).plus(RETRY).isAfter(now))
-                .findFirst()
-                .map(one -> "the last attempt has failed, and is repeated: " + one.getError());
-    }
-
-    /** The failovers of these volumes that have failed since their home has been down. */
-    private Stream<StorageOperation> attempts(VolumeGroup group, String home) {
-        var since = state.node(home)
-                .filter(node -> NodeEligibility.isDown(Optional.of(node)))
-                .map(node -> Timestamps.instant(node.getStatus().getSince()));
-        return state.operations().values().stream()
-                .filter(one -> one.hasMaxLoss()
-                        && one.getStep() == StorageOperation.Step.FAILED
-                        && one.getFrom().equals(home))
-                .filter(one -> since.filter(Timestamps.instant(one.getStepAt())::isAfter)
-                        .isPresent())
-                .filter(one -> StorageOperations.names(one).stream().anyMatch(group.names()::contains));
     }
 }

@@ -1,6 +1,5 @@
 package dev.muster.manager.simulation.faults;
 
-
 /** What happens to a cluster in one run. */
 interface Scenario {
     SimulatedCluster cluster();
