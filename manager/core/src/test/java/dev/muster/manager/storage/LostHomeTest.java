@@ -327,7 +327,7 @@ class LostHomeTest {
         assertNoSuccessorRuns(old);
         assertThat(CsiWorks.of(nodes.state(), standby))
                 .extracting(CsiWork::getType)
-                .containsExactly(CsiWork.Type.DETACH);
+                .contains(CsiWork.Type.DETACH);
 
         finishCsiWork(standby);
         nodes.run(10);

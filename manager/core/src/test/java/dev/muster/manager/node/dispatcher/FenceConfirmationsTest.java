@@ -8,9 +8,12 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
 import dev.muster.api.Timestamps;
+import dev.muster.api.Witness;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FenceConfirmationsTest {
     private final DispatcherFixture fixture = new DispatcherFixture();
@@ -41,6 +44,36 @@ class FenceConfirmationsTest {
         cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
         cluster.task("web1", task -> task.getFenceBuilder().setSince(Timestamps.of(Cluster3.NOW.minusSeconds(3600))));
         assertWaits(30, TaskFence.State.OVERDUE, neverConfirms);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAUsersFenceStopsWaitingForTheEndOfTheLease(boolean automatic) {
+        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
+                .setFeatureLevel(FeatureLevel.V0_3_0)
+                .build());
+        cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
+        cluster.task("web1", task -> {
+            task.getFenceBuilder().setNumber(7).setAutomatic(automatic);
+            task.getLeaseBuilder()
+                    .addListsBuilder()
+                    .setEnforced(true)
+                    .setNeeded(1)
+                    .setStandby(Witness.newBuilder().setNodeId("node2"))
+                    .addManagers(Witness.newBuilder().setNodeId("node3"));
+        });
+        var agents = new DispatcherFixture.FakeAgent[] {fixture.agent("node2"), fixture.agent("node3")};
+        revoke("node2", 7);
+        revoke("node3", 6);
+        assertWaits(30, automatic ? TaskFence.State.PENDING : TaskFence.State.OVERDUE, agents);
+
+        revoke("node3", 7);
+        assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.CONFIRMED);
+    }
+
+    private void revoke(String nodeId, long fence) {
+        cluster.node(
+                nodeId, node -> node.getDescriptionBuilder().getLeasesBuilder().putRevoked("web1", fence));
     }
 
     @Test
