@@ -59,6 +59,7 @@ public final class KnownTables {
                     PROXY,
                     VIRTUAL_HOST,
                     SHARED_IMAGE,
+                    LEASE,
                     ITEM_NOT_SET -> Optional.empty();
         };
     }

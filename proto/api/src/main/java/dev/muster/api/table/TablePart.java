@@ -81,6 +81,7 @@ public final class TablePart {
                     PROXY,
                     VIRTUAL_HOST,
                     SHARED_IMAGE,
+                    LEASE,
                     ITEM_NOT_SET ->
                 throw new IllegalArgumentException("no row of a network's table: " + row.getItemCase());
         };
