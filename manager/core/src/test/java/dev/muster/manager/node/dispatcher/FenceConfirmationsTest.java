@@ -68,6 +68,10 @@ class FenceConfirmationsTest {
         assertWaits(30, automatic ? TaskFence.State.PENDING : TaskFence.State.OVERDUE, agents);
 
         revoke("node3", 7);
+        for (var agent : agents) {
+            agent.take();
+            agent.acknowledge();
+        }
         assertThat(fenceAfterPass()).isEqualTo(TaskFence.State.CONFIRMED);
     }
 
