@@ -21,6 +21,7 @@ import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.guard.Guards;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.image.local.ContainerdImages;
 import dev.muster.worker.image.registry.RegistryClient;
@@ -114,6 +115,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
                 volumes,
                 new CsiNode(data.resolve("csi"), config.runDir().resolve("csi")),
                 health,
+                new Guards(config.runDir(), daemon.config().containersCgroup(), networks::leaseNamespace, Guards.LEASE),
                 new NodeChecks(data, volumes, daemon::problem, health),
                 TaskDirectories.open(data.resolve("tasks"), config.runDir().resolve("tasks")),
                 Journal.open(config.journalDir()),
@@ -211,6 +213,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
     static void clearHost(WorkerConfig config, NodeServices services, ContainerdDaemon daemon) {
         services.addresses().remove();
         services.proxy().remove();
+        services.guards().clear();
         daemon.end();
         UserNamespace.clear(config.usersDir(), true);
         services.csi().clear();

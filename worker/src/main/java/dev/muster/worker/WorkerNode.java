@@ -379,6 +379,7 @@ public final class WorkerNode implements AutoCloseable {
         services.networks().close();
         services.checks().close();
         services.health().close();
+        services.guards().close();
         services.logs().close();
         services.images().close();
         services.runtime().close();

@@ -111,6 +111,7 @@ public final class Agent implements AutoCloseable {
         calls.addUnary(NodeCall.CHECK_ADDRESS, node.addresses()::check);
         node.proxy().whenChanged(descriptionChanges::release);
         node.addresses().whenChanged(descriptionChanges::release);
+        node.guards().whenChanged(descriptionChanges::release);
     }
 
     /** Adds a call that needs more of the node than the agent has. Call before {@link #connect}. */
@@ -216,7 +217,9 @@ public final class Agent implements AutoCloseable {
         leases.problem().ifPresent(problems::add);
         var described = description.get().toBuilder().addAllProblems(applier.problems(problems, sessionFile.retry()));
         node.proxy().status().ifPresent(described::setProxy);
-        var report = leases.report();
+        var report = leases.report().toBuilder()
+                .putAllGuards(node.guards().reports())
+                .build();
         if (!report.equals(LeaseReport.getDefaultInstance())) {
             described.setLeases(report);
         }

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  *     limits
  * @param joined the namespaces of other containers that it shares, apart from the network's, by their types in an OCI spec
  * @param users empty: its users are those of the host
+ * @param guarded it gets a parent cgroup of its own, which a guard may freeze
  */
 public record ContainerPlan(
         String id,
@@ -42,7 +43,10 @@ public record ContainerPlan(
         Optional<String> logUri,
         Optional<StandaloneSpec> standalone,
         Map<String, Path> joined,
-        Optional<UserNamespace> users) {
+        Optional<UserNamespace> users,
+        boolean guarded) {
+    /** With the container's id, the name of its own parent cgroup. */
+    public static final String GUARDED = "guarded-";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]+(?:[._-][A-Za-z0-9]+)*");
 
@@ -60,7 +64,24 @@ public record ContainerPlan(
 
     public ContainerPlan withMounts(List<ContainerMount> others) {
         return new ContainerPlan(
-                id, labels, image, spec, resources, hostname, network, others, logUri, standalone, joined, users);
+                id,
+                labels,
+                image,
+                spec,
+                resources,
+                hostname,
+                network,
+                others,
+                logUri,
+                standalone,
+                joined,
+                users,
+                guarded);
+    }
+
+    /** Empty for the usual one. */
+    public String cgroupParent() {
+        return guarded ? GUARDED + id : kernel().getCgroupParent();
     }
 
     public KernelSettings kernel() {

@@ -12,6 +12,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.api.label.FailoverLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,10 @@ public record AssignedTask(
                         configs,
                         networks,
                         defaultLogDriver);
+    }
+
+    boolean isGuarded() {
+        return revision.filter(FailoverLabel::guards).isPresent();
     }
 
     /** The container spec of the service; the default instance while the revision is missing. */

@@ -49,6 +49,24 @@ public record HeldContainer(NodeServices node, String id, List<String> volumes) 
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.BROKEN, "it was paused for a copy, and the runtime has not resumed it");
         }
-        return node.runtime().exec(id, plan);
+        return execThawed(node, id, plan);
+    }
+
+    /** Waits while a guard has frozen the container, and repeats a command that has failed because of that. */
+    static ExecResult execThawed(NodeServices node, String id, ExecPlan plan) throws InterruptedException {
+        while (true) {
+            long before = node.guards().awaitThaw(id);
+            try {
+                var result = node.runtime().exec(id, plan);
+                if ((result instanceof ExecResult.Ended(int code, var _) && code == 0)
+                        || node.guards().awaitThaw(id) == before) {
+                    return result;
+                }
+            } catch (RuntimeFailure e) {
+                if (node.guards().awaitThaw(id) == before) {
+                    throw e;
+                }
+            }
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.HookSpec;
 import dev.muster.api.Hooks;
 import dev.muster.api.ShownText;
 import dev.muster.api.container.Signals;
+import dev.muster.worker.health.Prober;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
@@ -25,7 +26,10 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
 
     Optional<String> postStart(int index) throws InterruptedException {
         var step = hooks.getPostStart(index);
-        return failure(Hooks.POST_START, index, run(step, Hooks.timeout(step)));
+        return failure(
+                Hooks.POST_START,
+                index,
+                run(step, Hooks.timeout(step), plan -> HeldContainer.execThawed(node, containerId, plan)));
     }
 
     /** Runs all steps, within the grace period. */
@@ -35,7 +39,10 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
             var step = hooks.getPreStop(index);
             var left = grace.minusNanos(node.nanoClock().getAsLong() - begun);
             var result = left.isPositive()
-                    ? run(step, Durations.min(left, Durations.positive(step.getTimeout(), left)))
+                    ? run(
+                            step,
+                            Durations.min(left, Durations.positive(step.getTimeout(), left)),
+                            plan -> node.runtime().exec(containerId, plan))
                     : new ExecResult.TimedOut("");
             var failure = failure(Hooks.PRE_STOP, index, result);
             if (failure.isPresent()) {
@@ -52,7 +59,7 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
                 && node.runtime().await(containerId, Duration.ofSeconds(1)).isPresent();
     }
 
-    private ExecResult run(Hook step, Duration timeout) throws InterruptedException {
+    private ExecResult run(Hook step, Duration timeout, Prober runner) throws InterruptedException {
         var command = new ExecCommand(
                 step.getCommandList(),
                 step.getEnvList(),
@@ -61,7 +68,7 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
                 Optional.of(step.getDir()).filter(directory -> !directory.isEmpty()),
                 Optional.empty());
         try {
-            return node.runtime().exec(containerId, new ExecPlan(command, timeout, MAX_OUTPUT_BYTES));
+            return runner.probe(new ExecPlan(command, timeout, MAX_OUTPUT_BYTES));
         } catch (RuntimeFailure e) {
             return new ExecResult.NotStarted(String.valueOf(e.getMessage()));
         }

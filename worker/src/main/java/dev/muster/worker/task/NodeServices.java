@@ -4,6 +4,7 @@ import dev.muster.worker.address.FloatingAddresses;
 import dev.muster.worker.check.NodeChecks;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.guard.Guards;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.journal.Journal;
@@ -43,6 +44,7 @@ public record NodeServices(
         LocalVolumes volumes,
         CsiNode csi,
         HealthMonitor health,
+        Guards guards,
         NodeChecks checks,
         TaskDirectories directories,
         Journal journal,

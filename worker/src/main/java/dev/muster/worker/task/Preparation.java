@@ -107,6 +107,7 @@ final class Preparation {
                 () -> imageLogAndVolumes(reference, expanded),
                 () -> network(plan),
                 () -> secretPaths = secrets(injected)));
+        node.guards().awaitThaw(containerId);
     }
 
     /** Like gather(), for a stand-alone container, whose spec is complete and whose image and log already exist. */
@@ -165,7 +166,8 @@ final class Preparation {
                 logUri,
                 standalone,
                 isolation().joined(),
-                isolation().users());
+                isolation().users(),
+                assigned.isGuarded());
         node.gate().pass(() -> {
             node.runtime().create(plan);
             return plan;

@@ -210,7 +210,7 @@ final class TaskController {
             case TaskStep.Release release -> {
                 healthWatch.end();
                 teardown.delayCleanup(progress);
-                teardown.release();
+                teardown.releaseEnded();
                 progress.released();
                 listener.detached(progress.assigned());
             }
@@ -250,6 +250,9 @@ final class TaskController {
     }
 
     private void startContainer() throws InterruptedException {
+        if (!progress.whilePlanned(new TaskStep.Start(), () -> node.guards().awaitThaw(containerId))) {
+            return;
+        }
         long begun = node.nanoClock().getAsLong();
         new TaskMounts(node).requireData(assigned().task(), false);
         int pid = new HeldContainer(node, taskId, spec).start();

@@ -75,6 +75,8 @@ public final class TaskControllers implements AutoCloseable {
                 begin(task);
             } else if (!present.assign(task)) {
                 afterwards.put(task.id(), task);
+            } else {
+                guard(task, present);
             }
         }
     }
@@ -100,6 +102,7 @@ public final class TaskControllers implements AutoCloseable {
             var present = controllers.get(taskId);
             if (present != null) {
                 present.withdraw();
+                node.guards().abandon(taskId);
             }
         }
     }
@@ -151,8 +154,18 @@ public final class TaskControllers implements AutoCloseable {
         var own = journaled.remove(task.id());
         var status = own != null ? own : firstStatus(task);
         var controller = new TaskController(node, task, status, listener, this);
+        guard(task, controller);
         controllers.put(task.id(), controller);
         controller.start();
+    }
+
+    private void guard(AssignedTask task, TaskController controller) {
+        if (task.isGuarded()) {
+            node.guards()
+                    .assign(
+                            task.task(),
+                            () -> TaskStates.terminal(controller.status().getState()));
+        }
     }
 
     /** The first status of an unknown task. It is taken from the managers, in case this node has lost its journal. */
@@ -255,6 +268,7 @@ public final class TaskControllers implements AutoCloseable {
         orphans.addAll(taskIds(node.secrets().tasks()));
         orphans.addAll(taskIds(node.directories().tasks()));
         orphans.addAll(taskIds(node.journal().statuses().keySet()));
+        orphans.addAll(taskIds(node.guards().tasks()));
         orphans.removeAll(ids());
         var left = new TreeSet<String>();
         for (var orphan : orphans) {
@@ -285,7 +299,7 @@ public final class TaskControllers implements AutoCloseable {
 
     /** Withdraws all tasks and waits until nothing is left of them. False if something is left after that time. */
     public boolean eraseAll(Duration atMost) throws InterruptedException {
-        snapshot().forEach(TaskController::withdraw);
+        ids().forEach(this::withdraw);
         lock.update(afterwards::clear);
         return lock.await(controllers::isEmpty, atMost);
     }
@@ -306,6 +320,7 @@ public final class TaskControllers implements AutoCloseable {
 
     private void stopContainer(String task) {
         try {
+            node.guards().abandon(task);
             var spec = node.directories().spec(task).orElse(ContainerSpec.getDefaultInstance());
             new Teardown(node, task).stop(spec);
         } catch (InterruptedException e) {

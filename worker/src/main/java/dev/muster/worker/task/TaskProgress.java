@@ -307,7 +307,8 @@ final class TaskProgress {
                 assigned.missing().isEmpty(),
                 container,
                 reason.isPresent() ? HealthState.Phase.UNHEALTHY : kept ? HealthState.Phase.STARTING : health,
-                stopping,
+                // A guard may kill a replaced task before the controller stops it.
+                stopping || (isFenced() && TaskStates.stopRequested(assigned.task())),
                 released,
                 TaskHooks.phase(assigned, status));
     }

@@ -41,13 +41,17 @@ final class Teardown {
     }
 
     /**
-     * Stops the container: pre_stop, signal, grace period, kill.
+     * Stops the container: pre_stop, signal, grace period, kill. A frozen one first waits for its thaw, for up to
+     * another grace period.
      *
      * @param spec the spec with which it was created
      * @return how it ended; empty if it is gone
      */
     Optional<ContainerExit> stop(ContainerSpec spec) throws InterruptedException {
         var grace = Durations.duration(spec.hasStopGracePeriod(), spec.getStopGracePeriod(), DEFAULT_GRACE);
+        if (!node.guards().awaitThaw(containerId, grace)) {
+            return RuntimeFailure.unlessGone(this::kill);
+        }
         if (!preStopRan && spec.getHooks().getPreStopCount() > 0 && grace.isPositive()) {
             long begun = node.nanoClock().getAsLong();
             preStopRan = true;
@@ -133,6 +137,12 @@ final class Teardown {
         releaseResources();
     }
 
+    /** The same for a task that gets no other container, so its guard goes too. */
+    void releaseEnded() throws InterruptedException {
+        release();
+        node.guards().remove(taskId);
+    }
+
     /** Removes network, secrets and mounts, but not the container itself. */
     void releaseResources() {
         node.networks().detach(taskId);
@@ -147,6 +157,7 @@ final class Teardown {
         // Register the volumes again: if another process prepared the task, its anonymous volumes would stay.
         TaskMounts.volumeNames(taskId, spec).forEach(name -> node.volumes().adopt(taskId, name));
         deleteContainer();
+        node.guards().remove(taskId);
         node.networks().detach(taskId);
         node.secrets().unmount(taskId);
         node.volumes().release(taskId, true);

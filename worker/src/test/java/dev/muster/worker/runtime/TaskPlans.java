@@ -32,6 +32,7 @@ public final class TaskPlans {
                 logUri,
                 Optional.empty(),
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 }

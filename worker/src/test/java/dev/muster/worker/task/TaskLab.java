@@ -24,6 +24,7 @@ import dev.muster.worker.address.FloatingAddresses;
 import dev.muster.worker.check.NodeChecks;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.guard.Guards;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.route.RouteProxy;
@@ -103,6 +104,7 @@ public final class TaskLab implements AutoCloseable {
                 volumes,
                 new CsiNode(directory.resolve("csi"), directory.resolve("csi-run")),
                 health,
+                new Guards(directory.resolve("run"), "/muster-lab", Optional::empty, Guards.LEASE),
                 new NodeChecks(directory, volumes, Optional::empty, health),
                 directories,
                 journal,

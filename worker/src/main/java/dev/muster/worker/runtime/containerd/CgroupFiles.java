@@ -147,14 +147,17 @@ public final class CgroupFiles {
         return new Cgroup(controllers.collect(Collectors.toMap(name -> name, name -> directory(name, cgroup))));
     }
 
-    private static Path directory(String controller, String cgroup) {
+    static Path directory(String controller, String cgroup) {
         return ROOT.resolve(controller).resolve(cgroup.substring(1));
     }
 
     /** The processes of a cgroup, including those in child cgroups that the container has created. */
     static List<Integer> processes(String cgroup) {
         // No runtime works without this hierarchy.
-        Path top = directory(unified() ? "" : "devices", cgroup);
+        return processes(directory(unified() ? "" : "devices", cgroup));
+    }
+
+    static List<Integer> processes(Path top) {
         List<Integer> result = new ArrayList<>();
         try (Stream<Path> all = Files.walk(top)) {
             for (Path each : all.filter(Files::isDirectory).toList()) {

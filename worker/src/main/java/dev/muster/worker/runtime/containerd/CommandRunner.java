@@ -35,7 +35,7 @@ final class CommandRunner {
     /** A command may leave children that keep the pipe open; the shim closes it soon after the command's end. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(3);
 
-    final CommandStarts commandStarts = new CommandStarts();
+    final CommandStarts commandStarts;
 
     private final ContainerdClient client;
     private final ExitEvents exits;
@@ -44,7 +44,14 @@ final class CommandRunner {
     private final Random random;
     private final CpuLimiter starts;
 
-    CommandRunner(ContainerdClient client, ExitEvents exits, Path pipes, LongSupplier nanos, Random random) {
+    CommandRunner(
+            ContainerdClient client,
+            ExitEvents exits,
+            ContainerCgroups cgroups,
+            Path pipes,
+            LongSupplier nanos,
+            Random random) {
+        this.commandStarts = new CommandStarts(cgroups::parent);
         this.client = client;
         this.exits = exits;
         this.pipes = pipes;

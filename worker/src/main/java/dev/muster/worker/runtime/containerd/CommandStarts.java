@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Keeps the start of a command apart from a pause of its container. A command that is paused while it starts blocks the
@@ -22,10 +23,18 @@ final class CommandStarts {
     private final Map<Object, String> starting = new HashMap<>();
     private final Set<String> closed = new HashSet<>();
 
+    private final Function<String, GuardedCgroup> parents;
+
+    /** Commands and pauses are refused while the container's parent cgroup is frozen. */
+    CommandStarts(Function<String, GuardedCgroup> parents) {
+        this.parents = parents;
+    }
+
     /** The caller starts its command, and then closes the result. If the pause has not ended by then, the start fails. */
     StateLock.Held enter(String containerId) throws InterruptedException {
         try (var _ = lock.hold()) {
             var _ = lock.await(() -> !closed.contains(containerId), LIMIT);
+            parents.apply(containerId).requireThawed();
             var start = new Object();
             starting.put(start, containerId);
             return () -> lock.update(() -> starting.remove(start));
@@ -34,6 +43,7 @@ final class CommandStarts {
 
     /** Returns when no command is starting. New ones wait until {@link #open}. */
     void close(String containerId) {
+        parents.apply(containerId).requireThawed();
         lock.update(() -> closed.add(containerId));
         try {
             if (lock.await(() -> !starting.containsValue(containerId), LIMIT)) {

@@ -22,7 +22,7 @@ final class ContainerCgroups {
     }
 
     void add(ContainerPlan plan) {
-        known.put(plan.id(), host.cgroupOf(plan.id(), plan.kernel().getCgroupParent()));
+        known.put(plan.id(), host.cgroupOf(plan.id(), plan.cgroupParent()));
     }
 
     /** The usual cgroup, if containerd does not tell. */
@@ -39,6 +39,11 @@ final class ContainerCgroups {
         } catch (RuntimeFailure | IOException _) {
             return host.cgroupOf(containerId, "");
         }
+    }
+
+    /** Its own parent, which exists only if it is guarded. */
+    GuardedCgroup parent(String containerId) {
+        return GuardedCgroup.of(host.cgroupParent(), containerId);
     }
 
     void remove(String containerId) {

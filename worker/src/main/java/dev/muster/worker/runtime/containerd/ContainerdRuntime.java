@@ -93,7 +93,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.tasks = new ContainerTasks(client);
         this.exits = new ExitEvents(client, tasks, nanos);
         this.roots = new ImageRoots(config.runDir().resolve("image-roots"));
-        this.commands = new CommandRunner(client, exits, config.runDir().resolve("exec"), nanos, random);
+        this.commands =
+                new CommandRunner(client, exits, cgroups, config.runDir().resolve("exec"), nanos, random);
         this.pauses = new Pauses(tasks, commands.commandStarts, config);
         this.disks = new ContainerDisks(client, clock);
         this.inputs = new InputPipes(InputPipes.directory(config));
@@ -195,7 +196,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public boolean kill(String containerId, int signal, boolean everyProcess) {
-        return tasks.kill(containerId, signal, everyProcess);
+        return (signal == Signals.SIGKILL && cgroups.parent(containerId).kill())
+                || tasks.kill(containerId, signal, everyProcess);
     }
 
     @Override
@@ -254,6 +256,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     }
 
     private void release(String containerId) {
+        cgroups.parent(containerId).kill();
         if (!tasks.delete(containerId)) {
             kill(containerId, Signals.SIGKILL, true);
             awaitEnd(containerId);

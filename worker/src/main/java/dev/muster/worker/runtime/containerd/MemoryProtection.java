@@ -1,6 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.worker.kernel.KernelFiles;
+import dev.muster.worker.runtime.ContainerPlan;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,14 +28,24 @@ final class MemoryProtection {
         if (!Files.exists(containers.resolve(FILE))) {
             return;
         }
-        try (DirectoryStream<Path> children = Files.newDirectoryStream(containers, Files::isDirectory)) {
-            long sum = 0;
-            for (Path child : children) {
-                sum += protectedBytes(child);
-            }
-            Files.writeString(containers.resolve(FILE), Long.toString(sum));
+        try {
+            protect(containers);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "memory reservations have no effect: " + e.getMessage());
+        }
+    }
+
+    private static void protect(Path parent) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(parent, Files::isDirectory)) {
+            long sum = 0;
+            for (Path child : children) {
+                if (child.getFileName().toString().startsWith(ContainerPlan.GUARDED)
+                        && Files.exists(child.resolve(FILE))) {
+                    protect(child);
+                }
+                sum += protectedBytes(child);
+            }
+            Files.writeString(parent.resolve(FILE), Long.toString(sum));
         }
     }
 

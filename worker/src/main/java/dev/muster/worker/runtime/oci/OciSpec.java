@@ -95,7 +95,7 @@ public final class OciSpec {
         linux.set("devices", OciDevices.nodes(devices.given()));
         var rules = OciDevices.rules(spec.getPrivileged(), devices.given(), kernel.getDeviceCgroupRulesList());
         linux.set("resources", OciResources.of(plan, rules, devices.limited(), host));
-        linux.put("cgroupsPath", host.cgroupOf(plan.id(), kernel.getCgroupParent()));
+        linux.put("cgroupsPath", host.cgroupOf(plan.id(), plan.cgroupParent()));
         OciNamespaces.addTo(linux, plan, host);
         if (!spec.getPrivileged()) {
             ArrayNode masked = OciProcess.strings(MASKED_PATHS);

@@ -37,6 +37,18 @@ class MemoryProtectionTest {
     }
 
     @Test
+    void theParentOfAGuardedContainerIsProtectedToo() throws IOException {
+        Path all = cgroup("", "0");
+        Path parent = cgroup("guarded-a", "0");
+        cgroup("guarded-a/a", "1000");
+
+        new MemoryProtection(containers).containerAdded();
+
+        assertThat(parent).hasContent("1000");
+        assertThat(all).hasContent("1000");
+    }
+
+    @Test
     void versionOneHasNoSuchFile() {
         new MemoryProtection(containers).containerAdded();
 

@@ -1,21 +1,22 @@
 # shellcheck shell=bash
-# guard.sh DIR FREEZER: freezes a task while its lease has run out. FREEZER is the freezer.state or cgroup.freeze of the
-# task's parent cgroup. The guard runs in the namespace of the leases and outlives the daemon. It starts no process and
-# writes to no disk, so it also works on an overloaded host.
+# guard.sh DIR FREEZER LEASE: freezes a task while its lease has run out. FREEZER is the freezer.state or cgroup.freeze
+# of the task's parent cgroup. The guard runs in the namespace of the leases and outlives the daemon. It starts no
+# process and writes to no disk, so it also works on an overloaded host. Needs bash 4.4.
 #
 # A probe is a datagram to a closed port. A witness's kernel refuses it while the witness has the address, and that is
 # the answer. Each probe has its own socket, so an answer counts from the time before the socket's first datagram.
 #
 # DIR/order, from the daemon: NUMBER ENFORCED NEEDED STANDBY MANAGER...   The guard ends when it is deleted.
 # DIR/state, for the daemon:  NOW NUMBER UNTIL SILENT...                  Times are 1/100 s of CLOCK_BOOTTIME.
+# An upgraded daemon adopts a running guard, so these lines must stay readable in both directions.
 dir=$1 freezer=$2
-readonly LEASE=1500 PROBE_TIMEOUT=500 SILENCE=1000
+readonly LEASE=$3 PROBE_TIMEOUT=$(($3 / 3)) SILENCE=$(($3 * 2 / 3))
 declare -A sockets=() sent=() answered=()
-until=0 frozen=''
+until=0
 [[ $freezer == */cgroup.freeze ]] && words=(0 1) || words=(THAWED FROZEN)
 
 read_clock() {
-    read -r now _ </proc/uptime
+    read -r now _ </proc/uptime || exit 1
     now=$((10#${now/./}))
 }
 
@@ -52,17 +53,16 @@ renew() {
     done
 }
 
-# A freeze is repeated, because it may be incomplete under cgroup v1.
+# In each round: a freeze may be incomplete under cgroup v1, and the daemon freezes the task while a guard is starting.
 enforce() {
-    local wanted=$((enforced && now >= until))
-    if ((wanted)) || [ "$frozen" != 0 ]; then
-        printf %s "${words[wanted]}" >"$freezer" && frozen=$wanted || exit 1
-    fi
+    read_clock
+    printf %s "${words[enforced && now >= until]}" >"$freezer" || exit 1
 }
 
 main() {
-    local order silent witness never
-    { echo -1000 >/proc/self/oom_score_adj; } 2>/dev/null
+    local order silent witness never asked=''
+    # Where the kernel shares the processors between sessions, nice(1) alone has no effect.
+    { echo -1000 >/proc/self/oom_score_adj; echo -20 >/proc/self/autogroup; } 2>/dev/null
     # A guard that is started again goes on with the lease of the last one.
     { read -r _ _ until _ <"$dir/state"; } 2>/dev/null
     [[ $until =~ ^[0-9]+$ ]] || until=0
@@ -81,10 +81,10 @@ main() {
             ((now - ${answered[$witness]:--SILENCE} < SILENCE)) || silent+=" $witness"
         done
         [ -z "$standby" ] || renew
-        read_clock
         enforce
-        # One write in place: a reader sees a whole first line, and a full /run does no harm.
-        printf '%s\n' "$now $number $until$silent" 1<>"$dir/state"
+        # Only when the list's witnesses have had a round to answer. One write in place, so a full /run does no harm.
+        [ "$number" != "$asked" ] || printf '%s\n' "$now $number $until$silent" 1<>"$dir/state"
+        asked=$number
         read -r -t 0.5 -u "$never"
     done
 }
