@@ -77,7 +77,6 @@ public final class WorkerNode implements AutoCloseable {
     private final HostDocker docker;
     private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
-
     private final UserImages userImages;
     private final ContentsReport contents;
     private final NodeDescription host;
@@ -108,7 +107,6 @@ public final class WorkerNode implements AutoCloseable {
         var parts = NodeParts.open(config, sources, daemon, daemon.ociRuntime(), images, meters);
         this.services = parts.services();
         this.devices = parts.devices();
-
         this.standalones = new Standalones(
                 parts.forStandalones(config, () -> agent), name -> userImages().handle(name), sources.secureRandom());
         this.userNetworks = new UserNetworks(
@@ -208,6 +206,11 @@ public final class WorkerNode implements AutoCloseable {
     /** Likewise, and the managers keep this node's tasks while its daemon restarts. */
     public synchronized void disconnectForRestart() {
         agent.disconnectForRestart();
+    }
+
+    /** Likewise, and the managers wait with failovers while its host reboots. */
+    public synchronized void disconnectForShutdown() {
+        agent.disconnectForShutdown();
     }
 
     /**

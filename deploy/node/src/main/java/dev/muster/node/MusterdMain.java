@@ -128,6 +128,8 @@ public final class MusterdMain {
         try {
             if (!down) {
                 host.worker().disconnectForRestart();
+            } else if (!permanently) {
+                host.worker().disconnectForShutdown();
             }
             part.close();
         } catch (RuntimeException e) {

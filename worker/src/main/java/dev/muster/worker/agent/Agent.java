@@ -229,15 +229,29 @@ public final class Agent implements AutoCloseable {
 
     /** Ends the session; containers, and the networks they have, stay. */
     public void disconnect() {
-        disconnect(false);
+        disconnect(_ -> {});
     }
 
     /** Ends the session, and asks the leader to keep this node's tasks until the next daemon registers. */
     public void disconnectForRestart() {
-        disconnect(true);
+        disconnect(managers -> managers.announceRestart(false));
     }
 
-    private void disconnect(boolean restarts) {
+    /** Ends the session. If a task could fail over, asks the leader to wait with that: the host may only reboot. */
+    public void disconnectForShutdown() {
+        disconnect(managers -> {
+            if (leases.hasGuardedTask()) {
+                managers.announceRestart(true);
+            }
+        });
+    }
+
+    @FunctionalInterface
+    private interface Announcement {
+        void send(ManagerConnection managers) throws InterruptedException;
+    }
+
+    private void disconnect(Announcement announcement) {
         Connection ended;
         try (var _ = lock.hold()) {
             ended = connection;
@@ -247,8 +261,8 @@ public final class Agent implements AutoCloseable {
         if (ended != null) {
             ended.thread().interrupt();
             try {
-                if (ended.thread().join(ENDING_TIMEOUT) && restarts) {
-                    ended.managers().announceRestart();
+                if (ended.thread().join(ENDING_TIMEOUT)) {
+                    announcement.send(ended.managers());
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

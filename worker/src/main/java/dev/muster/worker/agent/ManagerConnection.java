@@ -158,20 +158,20 @@ final class ManagerConnection {
     }
 
     /**
-     * Tells the leader that the daemon stops and its containers stay. Call it after {@link #run} has ended, because a
-     * new session would cancel the announcement.
+     * Tells the leader that the daemon stops: alone, so that its containers stay, or with its host. Call it after
+     * {@link #run} has ended, because a new session would cancel the announcement.
      */
-    void announceRestart() throws InterruptedException {
+    void announceRestart(boolean withHost) throws InterruptedException {
         try {
             if (!config.silenced().getAsBoolean()) {
-                announceToLeader();
+                announceToLeader(withHost);
             }
         } finally {
             search.disconnect();
         }
     }
 
-    private void announceToLeader() throws InterruptedException {
+    private void announceToLeader(boolean withHost) throws InterruptedException {
         long deadline = parts.node().nanoClock().getAsLong() + ANNOUNCEMENT_TIMEOUT.toNanos();
         directory.follow(address);
         int unanswered = 0;
@@ -179,6 +179,7 @@ final class ManagerConnection {
             try (var link = search.linkTo(directory.next())) {
                 var request = AnnounceRestartRequest.newBuilder()
                         .setRegistration(registration)
+                        .setWithHost(withHost)
                         .build();
                 link.call(ANNOUNCEMENT_CALL_TIMEOUT, manager -> manager.announceRestart(request));
                 return;

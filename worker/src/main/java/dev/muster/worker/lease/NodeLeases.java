@@ -79,6 +79,10 @@ public final class NodeLeases implements AutoCloseable {
         });
     }
 
+    public boolean hasGuardedTask() {
+        return lock.read(() -> !wanted.guarded().isEmpty());
+    }
+
     public LeaseReport report() {
         return LeaseReport.newBuilder()
                 .putAllRevoked(revocations.confirmed(nanoClock.getAsLong()))

@@ -143,7 +143,7 @@ class AgentConnectionTest {
         node.connect(former.address());
         awaitSession(former);
         node.agent.disconnect();
-        assertThat(former.restarts).hasValue(0);
+        assertThat(former.restarts).isEmpty();
 
         former.forgetStreams();
         node.connect(former.address());
@@ -151,7 +151,7 @@ class AgentConnectionTest {
         former.redirect = Optional.of(leader.address());
         node.agent.disconnectForRestart();
 
-        assertThat(leader.restarts).hasValue(1);
+        assertThat(leader.restarts).singleElement().matches(request -> !request.getWithHost());
         assertThat(leader.sessions).as("a session would cancel it").isEmpty();
     }
 

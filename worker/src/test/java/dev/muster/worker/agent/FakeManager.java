@@ -108,7 +108,7 @@ public final class FakeManager implements AutoCloseable {
 
     public final AtomicInteger hangUps = new AtomicInteger();
 
-    public final AtomicInteger restarts = new AtomicInteger();
+    public final List<AnnounceRestartRequest> restarts = new CopyOnWriteArrayList<>();
     public final AtomicInteger heartbeats = new AtomicInteger();
     public volatile Duration period = Duration.ofMillis(200);
     public volatile Duration answeredPeriod = Duration.ZERO;
@@ -226,7 +226,7 @@ public final class FakeManager implements AutoCloseable {
         @Override
         public void announceRestart(AnnounceRestartRequest request, StreamObserver<AnnounceRestartResponse> responses) {
             if (!redirected(responses)) {
-                restarts.incrementAndGet();
+                restarts.add(request);
                 responses.onNext(AnnounceRestartResponse.getDefaultInstance());
                 responses.onCompleted();
             }

@@ -68,6 +68,7 @@ record LeaderWork(
         HealthCache health,
         FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
+        dispatcher.expectHosts(term);
         Stream.of(
                         Orchestrators.loops(),
                         Allocators.loops(),

@@ -144,7 +144,7 @@ public final class ManagerNode implements AutoCloseable {
                 raft, states, terms, tasks, new ServiceMetrics(), health, dispatcher::sessions, clock);
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));
         this.recordUsage = () -> usages.recordServices(states.current(), clock.instant(), dispatcher.serves());
-        this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
+        this.readiness = new Readiness(peers, known::all, nodeId, raft, reads, clock, dispatcher::watchLeader);
         this.outages = ManagerFactory.outageNotifier(raftConfig, keys, context);
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);

@@ -32,6 +32,7 @@ final class Readiness implements AutoCloseable {
     private final String nodeId;
     private final RaftNode raft;
     private final LinearizableReads reads;
+    private final Runnable atEachCheck;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final InstantSource clock;
     private volatile LeaderStatus leaderStatus = LeaderStatus.HAS_LEADER;
@@ -65,7 +66,9 @@ final class Readiness implements AutoCloseable {
             String nodeId,
             RaftNode raft,
             LinearizableReads reads,
-            InstantSource clock) {
+            InstantSource clock,
+            Runnable atEachCheck) {
+        this.atEachCheck = atEachCheck;
         this.clock = clock;
         this.peers = peers;
         this.managers = managers;
@@ -90,6 +93,7 @@ final class Readiness implements AutoCloseable {
 
     private void check() {
         try {
+            atEachCheck.run();
             peers.keep(managers.get().stream()
                     .filter(manager -> !manager.getNodeId().equals(nodeId))
                     .map(Peer::getAddress)

@@ -48,6 +48,7 @@ public final class FeatureLevels {
     private static boolean isNewIn030(StoredObject object) {
         return object.hasReportedVolume()
                 || object.getNode().hasVolumeList()
+                || object.getNode().getStatus().hasExpectedUntil()
                 || object.getVolume().hasVersion()
                 || object.getCluster().getFloatingAddressesList().stream()
                         .anyMatch(address -> address.getGatewaysCount() > 0

@@ -21,6 +21,7 @@ import dev.muster.api.ListConfigsRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveSecretRequest;
@@ -243,6 +244,15 @@ class ClusterObjectsTest {
         assertThatThrownBy(() -> control.networks().create(request.build()))
                 .hasMessage("subnet 192.168.7.0/24 contains 192.168.7.9, the address of node w1: nodes could no longer"
                         + " reach each other; choose a subnet that contains no host");
+    }
+
+    @Test
+    void theVxlanIdentifierOfLeasesIsReserved() {
+        var request = CreateNetworkRequest.newBuilder();
+        request.getSpecBuilder().getAnnotationsBuilder().setName("front");
+        request.getSpecBuilder().getDriverBuilder().putOptions(NetworkFeatures.VNI, "3977");
+        assertThatThrownBy(() -> control.networks().create(request.build()))
+                .hasMessage("the VXLAN identifier 3977 is reserved for failovers: choose another one");
     }
 
     @Test

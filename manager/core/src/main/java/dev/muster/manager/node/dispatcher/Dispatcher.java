@@ -300,7 +300,8 @@ final class Dispatcher implements AutoCloseable {
 
     void announceRestart(String nodeId, String address, AnnounceRestartRequest request) {
         hosts.admit(requireNode(nodeId), address, request);
-        require(nodeReports.restarts(nodeId).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
+        var result = request.getWithHost() ? nodeReports.shutsDown(nodeId) : nodeReports.restarts(nodeId);
+        require(result.orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
     }
 
     /** Ends all sessions: agents look for the leader. */

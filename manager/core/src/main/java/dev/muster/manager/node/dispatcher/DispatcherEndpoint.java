@@ -65,6 +65,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     private final Supplier<ClusterState> reads;
     private final HeartbeatListener listener;
     private final LeaderWait election;
+    private final ExpectedHosts expected;
 
     /** After a failover, all nodes ask for their assignments at once. Registrations and users must not wait behind them. */
     private final Semaphore firstSets =
@@ -91,7 +92,24 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         this.leader = leader;
         this.reads = reads;
         this.listener = listener;
-        this.election = new LeaderWait(() -> serves() || leader.get().isPresent(), nanoTime);
+        this.election = new LeaderWait(this::hasLeader, nanoTime);
+        this.expected = new ExpectedHosts(clock, nanoTime);
+    }
+
+    /** Call it every few seconds, so that a later leadership can tell an outage from an election. */
+    public void watchLeader() {
+        if (hasLeader()) {
+            expected.sawLeader();
+        }
+    }
+
+    private boolean hasLeader() {
+        return serves() || leader.get().isPresent();
+    }
+
+    /** Holds failovers back if this leadership ends an outage. Call it before the term's loops start. Blocks. */
+    public void expectHosts(LeaderTerm term) {
+        expected.begin(term.states().current(), term.proposer());
     }
 
     /**

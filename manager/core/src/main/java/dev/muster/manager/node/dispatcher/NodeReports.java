@@ -82,7 +82,9 @@ final class NodeReports {
         UnaryOperator<Node> ready = node -> VolumeReports.registered(node.toBuilder()
                         .setDescription(NodeClaims.description(states.current(), node, description))
                         .build())
-                .setStatus(status(node, NodeState.NODE_READY, "").setAddress(address))
+                .setStatus(status(node, NodeState.NODE_READY, "")
+                        .setAddress(address)
+                        .clearExpectedUntil())
                 .build();
         boolean unchanged = proposedFor.add(nodeId)
                 && states.current()
@@ -134,10 +136,19 @@ final class NodeReports {
                 false,
                 node -> node.getStatus().getState() == NodeState.NODE_DOWN || announced(node)
                         ? node
-                        : node.toBuilder()
+                        : expected(node.toBuilder()
                                 .setStatus(status(node, NodeState.NODE_DISCONNECTED, RESTART_MESSAGE)
                                         .setAwaitedUntil(until))
-                                .build());
+                                .build()));
+    }
+
+    /** The node's host shuts down, perhaps to reboot. That delays only failovers. Empty if there is no such node. */
+    Optional<ProposalResult> shutsDown(String nodeId) {
+        return write(nodeId, false, this::expected);
+    }
+
+    private Node expected(Node node) {
+        return ExpectedHosts.expected(states.current(), node, clock.instant());
     }
 
     /**
