@@ -70,6 +70,7 @@ nav:
       - volumes.md
       - backups.md
       - moving-volumes.md
+      - failover.md
       - volume-plugins.md
       - cluster-volumes.md
   - Monitoring:
