@@ -52,6 +52,9 @@
       @template.facts(facts = view.head().automation().facts())
     </section>
   @endif
+  @if(!view.failovers().isEmpty())
+    @template.failovers(rows = view.failovers())
+  @endif
   @if(!view.runs().isEmpty())
     @template.runs(runs = view.runs())
   @endif

@@ -77,6 +77,9 @@
     @if(!view.data().isEmpty())
       @template.dataAtRisk(frame = frame, data = view.data())
     @endif
+    @if(!view.failovers().isEmpty())
+      @template.failovers(rows = view.failovers())
+    @endif
     @template.deploys(frame = frame, deploys = view.deploys())
     @if(following.follows())
       <section class="section" id="repository">

@@ -4,12 +4,14 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.GetBackupStatusResponse;
 import dev.muster.api.GetHealthResponse;
 import dev.muster.api.HealthCalls;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
+import dev.muster.api.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,28 @@ class StatusTest {
         var json = daemon.run("status --format json");
         assertThat(json.out()).contains("\"Severity\":\"failing\"", "\"Reason\":\"out_of_memory\"");
         assertThat(json.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailoverHasALineUnlessAProblemSaysTheSame() {
+        var failover =
+                "failovers { service: 'db' text: 'would not fail over' obstacle: 'Why.' past: 'New.' past: 'Old.' }";
+        health(failover);
+        assertThat(daemon.run("status").out())
+                .startsWith("FAILOVER db would not fail over. Why.\n         New.\nNo problems");
+        health(failover + "problems { topic: FAILOVER name: 'db' text: 'would not fail over' }");
+        assertThat(daemon.run("status").out()).isEqualTo("WARNING  db would not fail over\n");
+
+        daemon.on(
+                StorageCalls.getBackupStatus(),
+                message(failover + "volumes { name: 'nfs' services: 'db' }", GetBackupStatusResponse.class));
+        assertThat(daemon.run("backup status").out())
+                .endsWith("\n\nFAILOVER db would not fail over. Why.\n         New.\n         Old.\n");
+        assertThat(daemon.run("backup status --format json").out().lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("\"Failover\":\"db would not fail over. Why. New. Old.\"");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.muster.cli.backup;
 
 import dev.muster.api.CopyStatus;
+import dev.muster.api.FailoverStatus;
 import dev.muster.api.GetBackupStatusRequest;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
@@ -8,17 +9,25 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.FailoverLines;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code muster backup status}: what would be lost if a host, or all hosts, were lost now. */
 final class BackupStatusCommand {
     private static final Listing LISTING = Listing.columns(
-            "Name=DATA", "Services", "Node", "OtherHost=ON ANOTHER HOST", "Outside=OUTSIDE THE CLUSTER", "Notes");
+                    "Name=DATA",
+                    "Services",
+                    "Node",
+                    "OtherHost=ON ANOTHER HOST",
+                    "Outside=OUTSIDE THE CLUSTER",
+                    "Notes")
+            .also("Failover");
 
     private BackupStatusCommand() {}
 
@@ -35,7 +44,12 @@ final class BackupStatusCommand {
         var status = invocation.call(StorageCalls.getBackupStatus(), GetBackupStatusRequest.getDefaultInstance());
         var all = Stream.concat(Stream.of(status.getState()), status.getVolumesList().stream())
                 .toList();
-        LISTING.print(invocation, all, one -> row(one, invocation.now()));
+        LISTING.print(invocation, all, one -> row(one, status.getFailoversList(), invocation.now()));
+        if (!invocation.has("format") && status.getFailoversCount() > 0) {
+            invocation.print("");
+            status.getFailoversList()
+                    .forEach(one -> FailoverLines.of(one, one.getPastList()).forEach(invocation::print));
+        }
         var late = all.stream()
                 .filter(one -> one.getProblemsCount() > 0)
                 .map(CopyStatus::getName)
@@ -47,7 +61,12 @@ final class BackupStatusCommand {
         }
     }
 
-    private static Row row(CopyStatus status, Instant now) {
+    private static Row row(CopyStatus status, List<FailoverStatus> failovers, Instant now) {
+        var failover = failovers.stream()
+                .filter(one -> status.getServicesList().contains(one.getService())
+                        && (one.getVolumesCount() == 0 || one.getVolumesList().contains(status.getName())))
+                .flatMap(one -> Stream.concat(Stream.of(FailoverLines.outlook(one)), one.getPastList().stream()))
+                .collect(Collectors.joining(" "));
         var age = status.hasOtherNodeAt() ? RelativeTime.ago(status.getOtherNodeAt(), now) : "current";
         return Row.of(
                 "Name", ShownText.line(status.getName()),
@@ -55,6 +74,7 @@ final class BackupStatusCommand {
                 "Node", status.getNode(),
                 "OtherHost", status.getOtherNode().isEmpty() ? "none" : status.getOtherNode() + ", " + age,
                 "Outside", status.hasOutsideAt() ? RelativeTime.ago(status.getOutsideAt(), now) : "none",
+                "Failover", ShownText.line(failover),
                 "Notes",
                         ShownText.line(Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
                                 .collect(Collectors.joining("; "))));

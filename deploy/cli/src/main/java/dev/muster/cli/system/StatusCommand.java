@@ -1,6 +1,7 @@
 package dev.muster.cli.system;
 
 import dev.muster.api.DismissProblemRequest;
+import dev.muster.api.FailoverStatus;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.GetHealthResponse;
 import dev.muster.api.HealthCalls;
@@ -16,6 +17,7 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.AdviceLines;
+import dev.muster.cli.output.FailoverLines;
 import dev.muster.cli.route.AddressCommands;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.DurationText;
@@ -50,7 +52,7 @@ public final class StatusCommand {
                 .text("format", "'json' prints one line of JSON per problem")
                 .text(
                         "dismiss",
-                        "Dismiss the rollback, failed job or lost protection of this name, or a drop in 'managers'");
+                        "Dismiss the rollback, failed job, failover or lost protection of this name, or a drop in 'managers'");
     }
 
     private static int run(Invocation invocation) {
@@ -117,6 +119,13 @@ public final class StatusCommand {
             lines.add("and " + health.getMoreProblems() + " more problems");
         }
         health.getInProgressList().forEach(text -> lines.add("ACTIVE   " + text));
+        for (var failover : health.getFailoversList()) {
+            if (!says(health, HealthProblem.Topic.FAILOVER, failover, failover.getText())) {
+                int shown = says(health, HealthProblem.Topic.FAILED_OVER, failover, "") ? 0 : 1;
+                lines.addAll(FailoverLines.of(
+                        failover, failover.getPastList().stream().limit(shown).toList()));
+            }
+        }
         for (var note : health.getNotesList()) {
             lines.addAll(
                     ("NOTE     " + note.replace("\n", "\n         ")).lines().toList());
@@ -133,6 +142,14 @@ public final class StatusCommand {
                     + ", feature level " + health.getFeatureLevel() + ".");
         }
         return lines;
+    }
+
+    /** Whether a problem of the service begins with this text. */
+    private static boolean says(GetHealthResponse health, HealthProblem.Topic topic, FailoverStatus of, String text) {
+        return health.getProblemsList().stream()
+                .anyMatch(problem -> problem.getTopic() == topic
+                        && problem.getName().equals(of.getService())
+                        && problem.getText().startsWith(text));
     }
 
     private static Map<String, Object> json(HealthProblem problem) {

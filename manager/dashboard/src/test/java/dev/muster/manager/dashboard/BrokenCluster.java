@@ -4,6 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Consequence;
 import dev.muster.api.DataVersion;
 import dev.muster.api.DeployRecord;
+import dev.muster.api.Failover;
 import dev.muster.api.FirewallBlock;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
@@ -52,6 +53,17 @@ record BrokenCluster(Simulation cluster) {
         cluster.create(Specs.image(shared, "app@" + DIGEST));
         createWaiting("db");
         breakAHost();
+        var ledger = Specs.constrained(
+                Specs.labelled(Specs.replicated("ledger", 1), "muster.failover", "0s"), "node.id==node1");
+        ledger.getAnnotationsBuilder().putLabels(Stacks.LABEL, "books");
+        cluster.create(ledger);
+        var failover = Failover.newBuilder()
+                .setSlot(1)
+                .setAt(Timestamps.of(cluster.now()))
+                .setFromName("gone");
+        cluster.replace(cluster.service("ledger").toBuilder()
+                .addFailovers(failover.setToName("node1"))
+                .build());
         var members = StorageCluster.mounting(Specs.replicated("etcd", 2), "etcd-{{.Task.Slot}}", Map.of());
         cluster.create(Specs.constrained(members.clone(), "node.id==node1"));
         cluster.run(MINUTE);

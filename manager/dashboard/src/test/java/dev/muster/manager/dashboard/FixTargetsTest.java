@@ -150,6 +150,7 @@ class FixTargetsTest {
         assertThat(checkedFixes())
                 .containsEntry("data", "Back up now…")
                 .containsEntry("blog", "Check now")
+                .containsEntry("ledger", "Change its failover…")
                 .containsEntry("etcd", "Rebalance…")
                 .containsEntry("node2", "Clean up…")
                 .containsEntry("The cluster", "Promote a worker…");
@@ -160,6 +161,10 @@ class FixTargetsTest {
                         "&lt;b&gt;")
                 .doesNotContain("<b>\"&", "data-remote-dialog");
         assertThat(page(UserRole.ADMIN, "/")).containsOnlyOnce("fix primary");
+        for (var address : List.of("/stacks/books", "/services/ledger")) {
+            assertThat(page(UserRole.VIEWER, address))
+                    .contains("Would not fail over", "Failed over from gone to node1");
+        }
     }
 
     private void proxies(String problem) {

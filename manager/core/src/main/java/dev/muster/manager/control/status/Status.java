@@ -17,9 +17,11 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.monitoring.health.DeployHealth;
 import dev.muster.manager.monitoring.health.FailedJobs;
+import dev.muster.manager.monitoring.health.FailoverHealth;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.health.HostHealth;
+import dev.muster.manager.monitoring.health.PastFailover;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -44,6 +46,7 @@ public record Status(Transactions transactions, HealthCache health) {
                 .setFeatureLevel(now.state().featureLevel())
                 .addAllNotes(HostHealth.notes(now.state()))
                 .addAllAddresses(AddressStatuses.all(now.state()))
+                .addAllFailovers(FailoverHealth.statuses(now.state(), now.now()))
                 .addAllInProgress(Migrations.all(now.state()).stream()
                         .filter(Migrations::isUnderWay)
                         .limit(MAX_IN_PROGRESS)
@@ -94,7 +97,7 @@ public record Status(Transactions transactions, HealthCache health) {
             response.addAllDismissed(losses);
             if (response.getDismissedCount() == 0) {
                 throw ControlFailure.precondition(request.getName() + " has no problem that can be dismissed: you can"
-                        + " dismiss only a rollback of a stack or service, a job that has failed for good,"
+                        + " dismiss only a rollback of a stack or service, a job that has failed for good, a past failover,"
                         + " lost protection of a volume, a second writer in Docker Swarm, a service that a migration has left, or a reduced number of "
                         + MANAGERS);
             }
@@ -129,6 +132,12 @@ public record Status(Transactions transactions, HealthCache health) {
     }
 
     private static boolean dismissOfService(Health health, HealthProblem problem, Map<String, Service> changed) {
+        if (problem.getTopic() == Topic.FAILED_OVER) {
+            var service =
+                    health.state().service(PastFailover.serviceId(problem)).orElseThrow();
+            changed.put(service.getId(), PastFailover.dismissed(changed.getOrDefault(service.getId(), service)));
+            return true;
+        }
         var id = problem.getId();
         boolean failedJob = problem.getTopic() == Topic.SERVICE
                 && health.service(id).orElseThrow().hasGivenUp();

@@ -22,6 +22,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.monitoring.health.FailoverHealth;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
@@ -149,7 +150,11 @@ public final class VolumeOperations {
     }
 
     public GetBackupStatusResponse status(GetBackupStatusRequest request) {
-        return BackupStatus.of(transactions.read(), clock.instant());
+        var state = transactions.read();
+        var now = clock.instant();
+        return BackupStatus.of(state, now).toBuilder()
+                .addAllFailovers(FailoverHealth.statuses(state, now))
+                .build();
     }
 
     public StorageResponse backup(BackupVolumeRequest request) {

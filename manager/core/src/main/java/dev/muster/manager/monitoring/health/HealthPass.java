@@ -75,6 +75,7 @@ final class HealthPass {
         hosts(nodes);
         routes(changed);
         volumes(nodes, changed);
+        failovers();
         certificatesAndClocks(nodes);
         cluster(!nodes.isEmpty() || !changed.isEmpty());
         return new Health.Findings(
@@ -195,6 +196,18 @@ final class HealthPass {
             put(Topic.VOLUME, id, volume.flatMap(one -> StorageHealth.data(state, one)));
             put(Topic.BACKUP, id, volume.flatMap(one -> StorageHealth.backup(state, one, now)));
             put(Topic.STANDBY, id, volume.flatMap(one -> StorageHealth.standby(one, now)));
+        }
+    }
+
+    /** This reads all services. */
+    private void failovers() {
+        boolean concerned = !state.taskQueries().leasedTasks().isEmpty()
+                || Stream.of(Topic.FAILOVER, Topic.FAILED_OVER)
+                        .anyMatch(topic ->
+                                !problems.subMap(topic + "/", topic + "0").isEmpty());
+        if (review || concerned) {
+            replace(FailoverHealth.problems(state, now), Topic.FAILOVER);
+            replace(PastFailover.problems(state, now), Topic.FAILED_OVER);
         }
     }
 

@@ -34,6 +34,9 @@ public record LostNodes(ClusterState state, List<Node> lost) {
     /** A task fails to answer before its node is missed. */
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(30);
 
+    /** Those that the message of their node names. */
+    private static final int MAX_FAILOVERS = 3;
+
     /** The reasons of a service whose tasks were lost, and find no other place or are still starting. */
     private static final Set<Code> EFFECTS = Set.of(
             Code.NONE,
@@ -113,15 +116,24 @@ public record LostNodes(ClusterState state, List<Node> lost) {
     }
 
     private HealthProblem withEffects(HealthProblem node, List<HealthProblem> effects) {
+        var failovers = effects.stream()
+                .filter(effect -> effect.getTopic() == Topic.FAILOVER)
+                .limit(MAX_FAILOVERS)
+                .toList();
+        // What fails over needs no advice.
         var services = effects.stream()
                 .filter(effect -> effect.getTopic() == Topic.SERVICE)
+                .filter(effect ->
+                        failovers.stream().noneMatch(one -> one.getId().equals(effect.getId())))
                 .sorted(Problems.WORST_FIRST)
                 .toList();
-        var told = Problems.withMore(
-                Problems.withMore(node, host(state, node.getId())),
-                services.isEmpty() ? tasks(node.getId()) : services(services));
+        var told = Problems.withMore(node, host(state, node.getId()));
+        for (var failover : failovers) {
+            told = Problems.withMore(told, failover.getName() + " " + failover.getText() + ".");
+        }
+        told = Problems.withMore(told, services.isEmpty() ? tasks(node.getId()) : services(services));
         if (HostAnswers.of(state, node.getId()).isAlive()
-                && !Fences.describe(state, node.getId()).isEmpty()) {
+                && !Fences.mayRun(state, node.getId()).isEmpty()) {
             // A second writer is worth a notification of its own.
             told = told.toBuilder().setAttempt("fenced").build();
         }
@@ -170,7 +182,7 @@ public record LostNodes(ClusterState state, List<Node> lost) {
         if (left.isEmpty()) {
             return "";
         }
-        return HostAnswers.of(state, nodeId).isAlive()
+        return HostAnswers.of(state, nodeId).isAlive() && !left.stream().allMatch(task -> Fences.isFrozen(state, task))
                 ? "Its tasks were replaced on other nodes, but may still run on this one."
                 : "Its tasks run on other nodes.";
     }

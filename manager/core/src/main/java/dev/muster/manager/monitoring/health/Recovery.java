@@ -9,6 +9,7 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UnseenLoss;
 import dev.muster.api.Volume;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -28,7 +29,11 @@ public final class Recovery {
     public static boolean endsSilently(ClusterState state, Topic topic, String id, ReportedFailure report) {
         var volume = Optional.ofNullable(state.volumes().get(id)).filter(VolumeRecords::hasHome);
         return switch (topic) {
-            case LOSS -> true;
+            case LOSS, FAILED_OVER -> true;
+            case FAILOVER ->
+                state.service(id)
+                        .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()) && !service.hasStopped())
+                        .isEmpty();
             case BACKUP ->
                 volume.filter(one -> one.hasBackupDueAt() || isBackedUpSince(one, report))
                         .filter(one -> UnseenLosses.open(state).stream()
@@ -100,7 +105,8 @@ public final class Recovery {
             case VOLUME -> volume.isEmpty() ? Optional.of("was deleted or given up") : data(state, volume.get());
             case BACKUP -> volume.flatMap(Recovery::backup);
             case STANDBY -> Optional.of("has a recent standby copy again");
-            case LOSS -> Optional.empty();
+            case FAILOVER -> FailoverHealth.recovery(health, id, attempt);
+            case LOSS, FAILED_OVER -> Optional.empty();
             case SAVED_STATE ->
                 Optional.of(state.managers().containsKey(id) ? "was saved" : "is no longer saved on that node");
             case SENT_STATE -> atTarget(state, target.hasStateSentAt(), "was sent to the backup target");

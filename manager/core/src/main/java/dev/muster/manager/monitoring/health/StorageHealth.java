@@ -100,12 +100,16 @@ public final class StorageHealth {
                         volume.getName(),
                         advice.cause())
                 .setWhy(String.join(" ", why))
-                .setFix(advice.ways().stream()
-                        .map(way ->
-                                Words.capitalized(way.line()) + (way.command().isEmpty() ? "." : ""))
-                        .collect(Collectors.joining("\n")))
+                .setFix(ways(advice))
                 .setReason(Reason.newBuilder().setCode(Code.WRONG_DATA).addSubjects(volume.getName()))
                 .build());
+    }
+
+    /** A sentence on each line. */
+    static String ways(VolumeAdvice advice) {
+        return advice.ways().stream()
+                .map(way -> Words.capitalized(way.line()) + (way.command().isEmpty() ? "." : ""))
+                .collect(Collectors.joining("\n"));
     }
 
     /** The last change of the home, or of what it has. */

@@ -44,6 +44,9 @@ final class NotifyPlan {
     /** Longer than a silent node takes to count as down, so that it gets one message. */
     private static final Duration WARNING_DELAY = Duration.ofSeconds(30);
 
+    /** Longer than a daemon's restart, or than a copy that is only a little late. */
+    private static final Duration FAILOVER_DELAY = Duration.ofMinutes(1);
+
     /** For what does not end by itself. It lets the problems of one cause arrive together. */
     private static final Duration SHORT_DELAY = Duration.ofSeconds(3);
 
@@ -126,6 +129,7 @@ final class NotifyPlan {
         return switch (problem.getTopic()) {
             case NODE, FIREWALL, NETWORK, SERVICE, SPREAD, SHARED_IMAGE, MANAGERS ->
                 Problems.isFailing(problem) ? FAILING_DELAY : WARNING_DELAY;
+            case FAILOVER -> Problems.isFailing(problem) ? FAILING_DELAY : FAILOVER_DELAY;
             // A node that comes back needs some rounds of pings to find itself fit.
             case ADDRESS -> Problems.isFailing(problem) ? SHORT_DELAY : WARNING_DELAY;
             // Its advice may cost data, and a hung containerd is restarted within this time.
@@ -152,7 +156,7 @@ final class NotifyPlan {
         return switch (problem.getTopic()) {
                     case SUBNET -> "Network ";
                     case NODE, DISK, CLONE, FIREWALL, PROGRAM, LIMITS -> "Node ";
-                    case SERVICE, SPREAD, UPDATE -> "Service ";
+                    case SERVICE, FAILOVER, FAILED_OVER, SPREAD, UPDATE -> "Service ";
 
                     case ROUTE -> "Route ";
                     case DEPLOY, STACK -> "Stack ";
@@ -173,8 +177,9 @@ final class NotifyPlan {
             }
         }
         opened.forEach((topic, all) -> {
-            if (topic == Topic.VOLUME && all.size() <= MAX_APART) {
-                // These wait for a decision, and the obvious one may lose data.
+            if (topic == Topic.FAILED_OVER
+                    || ((topic == Topic.VOLUME || topic == Topic.FAILOVER) && all.size() <= MAX_APART)) {
+                // These have lost data, or wait for a decision that may lose some.
                 all.forEach(one -> NotificationQueue.add(
                         queue, prefix + message(one), one.getFix().lines().toList()));
             } else {

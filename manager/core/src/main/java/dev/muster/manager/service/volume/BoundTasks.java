@@ -51,8 +51,9 @@ public final class BoundTasks {
         var volumes = volumes(service, task);
         if (!volumes.isEmpty()) {
             var advice = VolumeAdvice.ofLost(state, volumes, task.getNodeId());
+            var kept = KEPT + (Leases.protects(state, task) ? " or it fails over" : "");
             boolean rejoined = advice.ways().getFirst().action() == VolumeAdvice.Action.ADOPT;
-            return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : KEPT)));
+            return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : kept)));
         }
         if (Leases.protects(state, task)) {
             return Optional.of(Explained.of(

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A task whose data is replaced while its node is down or failing may not stop. It is fenced: the other nodes refuse its traffic before
@@ -158,15 +159,39 @@ public final class Fences {
         if (gap.isEmpty() && task.getFence().getState() == TaskFence.State.OVERDUE) {
             gap = Optional.of("not all nodes have confirmed that they refuse the old task");
         }
-        return gap.map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId())
-                + " is switched off, unless it is connected again");
+        return gap.filter(_ -> !isFrozen(state, task))
+                .map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId())
+                        + " is switched off, unless it is connected again");
+    }
+
+    /** Whether its lease has ended. A witness that restarts takes its confirmation back for a while, but the fence keeps it. */
+    public static boolean isFrozen(ClusterState state, Task task) {
+        return (task.getFence().getAutomatic() && !isPending(task)) || Leases.hasEnded(state, task);
+    }
+
+    /** The fenced tasks of a node that may run beside their successors. */
+    public static List<Task> mayRun(ClusterState state, String nodeId) {
+        return fencedOn(state, nodeId)
+                .filter(task -> !task.getFence().getAutomatic() && !isFrozen(state, task))
+                .toList();
+    }
+
+    private static Stream<Task> fencedOn(ClusterState state, String nodeId) {
+        return state.taskQueries().fencedTasks().stream()
+                .filter(task -> task.getNodeId().equals(nodeId));
     }
 
     /** Sentences about the fenced tasks of a node that have not ended. Empty if there are none. */
     public static String describe(ClusterState state, String nodeId) {
-        var fenced = state.taskQueries().fencedTasks().stream()
-                .filter(task -> task.getNodeId().equals(nodeId))
-                .toList();
+        var frozen =
+                fencedOn(state, nodeId).filter(task -> isFrozen(state, task)).toList();
+        var text = frozen.isEmpty()
+                ? ""
+                : "The old task of " + services(frozen) + " is frozen or dead, and is killed when the node returns. ";
+        return (text + describeRunning(state, mayRun(state, nodeId))).strip();
+    }
+
+    private static String describeRunning(ClusterState state, List<Task> fenced) {
         if (fenced.isEmpty()) {
             return "";
         }

@@ -7,6 +7,7 @@ import dev.muster.api.StorageOperations;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeAdvice.Action;
@@ -49,9 +50,14 @@ final class WaysOut {
         if (reach.isAlive()) {
             back = "reconnect musterd on " + home + " to the managers";
         }
+        boolean mayFailOver = !removed
+                && state.service(volume.getPolicy().getServiceId())
+                        .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()))
+                        .isPresent();
         var condition = reach.isAlive()
-                ? "otherwise switch " + home + " off, and then "
-                : "if the " + (removed ? "disk" : "host") + " is lost, ";
+                ? (mayFailOver ? "if it does not fail over, " : "otherwise ") + "switch " + home + " off, and then "
+                : "if the " + (removed ? "disk" : "host") + " is lost"
+                        + (mayFailOver ? " and it does not fail over, " : ", ");
         repair(volume.getHome(), back + " to go on without loss");
         copyAway();
         earlierState(condition);

@@ -15,6 +15,8 @@ import dev.muster.api.TaskTimes;
 import dev.muster.api.UpdateMessages;
 import dev.muster.api.Volume;
 import dev.muster.manager.monitoring.health.ExitTexts;
+import dev.muster.manager.monitoring.health.FailoverHealth;
+import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.monitoring.health.StorageHealth;
@@ -52,6 +54,8 @@ record Fixes(PageModel model, HealthProblem problem) {
             case MANAGERS -> List.of(managers());
             case NETWORK -> List.of(Fix.link("See the nodes", "/nodes"));
             case SERVICE -> service(model.state().service(id).orElseThrow());
+            case FAILOVER -> failover();
+            case FAILED_OVER -> List.of(Fix.link("See the service", Problem.link(problem)));
             case SPREAD ->
                 List.of(
                         Members.haveLocalVolumes(model.state().service(id).orElseThrow())
@@ -103,6 +107,20 @@ record Fixes(PageModel model, HealthProblem problem) {
         return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
                 ? List.of(see, last)
                 : List.of(see, new Fix("Drain…", page, "drain", UserRole.ADMIN), last);
+    }
+
+    private List<Fix> failover() {
+        var see = Fix.link("See the service", Problem.link(problem));
+        if (!problem.getLostNode().isEmpty()) {
+            return List.of(see);
+        }
+        var recovery = FailoverHealth.all(model.state(), model.now()).stream()
+                .filter(one -> one.mark() == Mark.BAD && one.serviceName().equals(problem.getName()))
+                .flatMap(one -> one.plan().volumes().stream())
+                .limit(1)
+                .flatMap(volume -> Fix.recovery(model.state(), volume).stream());
+        return Stream.concat(recovery, Stream.of(Fix.change(problem.getName(), "Change its failover…", "failover")))
+                .toList();
     }
 
     private Fix managers() {

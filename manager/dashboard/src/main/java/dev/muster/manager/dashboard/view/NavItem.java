@@ -46,7 +46,7 @@ public enum NavItem {
         return switch (problem.getTopic()) {
             case SUBNET -> NETWORKS;
             case NODE, DISK, CLONE, CLOCK, FIREWALL, PROGRAM, LIMITS, NETWORK -> NODES;
-            case SERVICE, SPREAD, UPDATE -> SERVICES;
+            case SERVICE, FAILOVER, FAILED_OVER, SPREAD, UPDATE -> SERVICES;
             case ROUTE, ADDRESS -> ROUTES;
             case DEPLOY, STACK -> STACKS;
             case VOLUME, BACKUP, STANDBY, LOSS -> VOLUMES;

@@ -80,7 +80,7 @@ public record Problem(
 
     private static Problem of(PageModel model, HealthProblem problem, String why, Mark mark) {
         var dismissal = switch (problem.getTopic()) {
-            case DEPLOY, UPDATE, LOSS -> problem.getName();
+            case DEPLOY, UPDATE, LOSS, FAILED_OVER -> problem.getName();
             case SERVICE ->
                 model.health().service(problem.getId()).orElseThrow().hasGivenUp() ? problem.getName() : "";
             case MANAGERS -> model.state().managers().size() < 3 ? "managers" : "";
@@ -124,6 +124,14 @@ public record Problem(
                                 .stream()
                                 .map(VolumeWay::text)
                                 .collect(Collectors.joining(" "));
+            case FAILOVER, FAILED_OVER ->
+                problem.getFix()
+                        .lines()
+                        .filter(line -> !line.contains("--dismiss"))
+                        .map(line -> problem.getTopic() == Topic.FAILOVER
+                                ? Words.sentence(line.split(": muster ", 2)[0])
+                                : line)
+                        .collect(Collectors.joining(" "));
             case SAVED_STATE,
                     SHARED_IMAGE,
                     ADDRESS,
@@ -148,7 +156,7 @@ public record Problem(
         return switch (problem.getTopic()) {
             case SUBNET -> "/networks";
             case NODE, DISK, CLONE, CLOCK, FIREWALL, PROGRAM, LIMITS -> "/nodes/" + problem.getId();
-            case SERVICE, SPREAD, UPDATE -> "/services/" + problem.getName();
+            case SERVICE, FAILOVER, FAILED_OVER, SPREAD, UPDATE -> "/services/" + problem.getName();
             case ADDRESS -> "/routes#addresses";
             case NETWORK -> "/nodes";
             case ROUTE -> "/routes?q=" + problem.getId();

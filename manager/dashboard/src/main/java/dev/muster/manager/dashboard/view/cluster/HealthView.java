@@ -69,9 +69,15 @@ public record HealthView(
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
-        var problems =
-                model.problems(problem -> !Set.of(Topic.NODE, Topic.SERVICE, Topic.UPDATE, Topic.DEPLOY, Topic.STACK)
-                        .contains(problem.getTopic()));
+        var problems = model.problems(problem -> !Set.of(
+                        Topic.NODE,
+                        Topic.SERVICE,
+                        Topic.FAILOVER,
+                        Topic.FAILED_OVER,
+                        Topic.UPDATE,
+                        Topic.DEPLOY,
+                        Topic.STACK)
+                .contains(problem.getTopic()));
         return new HealthView(
                 summary(state).with(problems),
                 managers,

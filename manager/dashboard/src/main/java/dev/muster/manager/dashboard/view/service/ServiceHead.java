@@ -13,6 +13,7 @@ import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.DeployHealth;
+import dev.muster.manager.monitoring.health.PastFailover;
 import dev.muster.manager.monitoring.health.RouteHealth;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -118,7 +119,7 @@ public record ServiceHead(
                 .toList();
     }
 
-    /** What is wrong beside its tasks: a volume, a rollback of its update or of its deploy, its shared image, or a route. */
+    /** What is wrong beside its tasks: a volume, its failover, a rollback of its update or of its deploy, its shared image, or a route. */
     private static List<Problem> problems(PageModel model, Service service) {
         var stack = StackDeploys.stackOf(service);
         var image = StackDeploys.image(service.getSpec());
@@ -130,6 +131,9 @@ public record ServiceHead(
         return Stream.of(
                         model.problems(problem -> problem.getTopic() == Topic.VOLUME
                                 && isUsedBy(model.state(), problem.getId(), service)),
+                        model.problems(service.getId(), Topic.FAILOVER),
+                        model.problems(problem -> problem.getTopic() == Topic.FAILED_OVER
+                                && PastFailover.serviceId(problem).equals(service.getId())),
                         model.problems(image, Topic.SHARED_IMAGE),
                         model.problems(service.getId(), Topic.UPDATE),
                         model.problems(problem -> problem.getTopic() == Topic.ROUTE

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.manager.dashboard.view.FailoverRow;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -17,6 +18,7 @@ public record ServiceView(
         Optional<Diagnosis> why,
         Optional<RunningStep> step,
         Optional<ServiceImage> sharedImage,
+        List<FailoverRow> failovers,
         List<RunRow> runs,
         List<RouteHealth> routes)
         implements ServiceTab {
@@ -28,6 +30,7 @@ public record ServiceView(
                 Diagnosis.of(model, service, head.health()),
                 RunningStep.of(model, service),
                 ServiceImage.of(model, service),
+                FailoverRow.of(model, List.of(service)),
                 RunRow.of(model, service),
                 model.routes().stream()
                         .filter(one -> one.route().getServiceId().equals(service.getId()))

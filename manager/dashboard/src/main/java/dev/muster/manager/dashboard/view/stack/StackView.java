@@ -9,6 +9,7 @@ import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.form.Effect;
+import dev.muster.manager.dashboard.view.FailoverRow;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Problem;
@@ -18,6 +19,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.PastFailover;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -50,6 +52,7 @@ public record StackView(
         List<ServiceHealth> health,
         List<StackService> services,
         List<DataAtRisk> data,
+        List<FailoverRow> failovers,
         Deploys deploys,
         FollowView following,
         List<Resource> others,
@@ -110,6 +113,7 @@ public record StackView(
                         .map(one -> StackService.of(model, one))
                         .toList(),
                 data,
+                FailoverRow.of(model, services),
                 deploys,
                 FollowView.of(model, name, reads),
                 others,
@@ -134,7 +138,8 @@ public record StackView(
         var volumes = data.stream().map(DataAtRisk::name).collect(Collectors.toSet());
         return problem -> switch (problem.getTopic()) {
             case DEPLOY, STACK -> problem.getId().equals(name);
-            case SERVICE, UPDATE -> services.contains(problem.getId());
+            case SERVICE, UPDATE, FAILOVER -> services.contains(problem.getId());
+            case FAILED_OVER -> services.contains(PastFailover.serviceId(problem));
             case ROUTE -> hosts.contains(problem.getId());
             case VOLUME, BACKUP, STANDBY, LOSS -> volumes.contains(problem.getName());
             default -> false;

@@ -85,7 +85,8 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
         for (var problem : problems) {
             Stream<String> stacks = switch (problem.getTopic()) {
                 case DEPLOY, STACK -> Stream.of(problem.getId());
-                case UPDATE -> state.service(problem.getId()).stream().map(StacksView::stackOf);
+                case UPDATE, FAILOVER, FAILED_OVER ->
+                    state.serviceNamed(problem.getName()).stream().map(StacksView::stackOf);
                 case VOLUME, BACKUP, STANDBY, LOSS ->
                     uses.getOrDefault(problem.getName(), List.of()).stream().map(use -> stackOf(use.service()));
                 default -> Stream.empty();
