@@ -221,10 +221,11 @@ final class PlacementPass {
         }
     }
 
-    /** The node that a rebalancing has chosen for the task, if it still fits. */
+    /** The node that a rebalancing has chosen for the task, or that has stood by for its failover, if it still fits. */
     private Optional<Candidate> moveTarget(Task task, List<NodeFilter> filters) {
         return state.task(task.getReplaces())
-                .flatMap(old -> candidates.of(old.getMoveTo()))
+                .flatMap(old -> candidates.of(
+                        old.getFence().getAutomatic() ? old.getLease().getStandbyNode() : old.getMoveTo()))
                 .filter(target -> passes(filters, target, Optional.empty()));
     }
 

@@ -7,6 +7,7 @@ import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.IngressLabel;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The services, networks and nodes that loops look at although nobody has touched them, by id. Immutable.
  *
  * @param globalServices services and jobs with a task on each node, unless they are being removed or between runs
+ * @param failoverServices services with the label for failovers
  * @param ingressNetworks except those that are being removed
  * @param unallocatedNetworks networks without a subnet or VNI
  * @param leavingNetworks networks that go when nothing uses them
@@ -24,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Selections(
         PersistentMap<String, Service> globalServices,
+        PersistentMap<String, Service> failoverServices,
         PersistentMap<String, Network> ingressNetworks,
         PersistentMap<String, Network> unallocatedNetworks,
         PersistentMap<String, Network> leavingNetworks,
         PersistentMap<String, Node> ingressNodes,
         long slots) {
     static final Selections EMPTY = new Selections(
+            PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
@@ -51,6 +55,7 @@ public record Selections(
         if (key.kind() == Kind.KIND_SERVICE) {
             return new Selections(
                     select(globalServices, key, (Service) after, Selections::isGlobal),
+                    select(failoverServices, key, (Service) after, it -> FailoverLabel.LABEL.isIn(it.getSpec())),
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
@@ -60,6 +65,7 @@ public record Selections(
         if (key.kind() == Kind.KIND_NODE) {
             return new Selections(
                     globalServices,
+                    failoverServices,
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
@@ -70,6 +76,7 @@ public record Selections(
             var network = (Network) after;
             return new Selections(
                     globalServices,
+                    failoverServices,
                     select(ingressNetworks, key, network, it -> it.getSpec().getIngress() && !it.getPendingDelete()),
                     select(
                             unallocatedNetworks,

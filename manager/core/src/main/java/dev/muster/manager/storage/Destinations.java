@@ -2,9 +2,11 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.DataCheck;
 import dev.muster.api.Node;
+import dev.muster.api.NodeState;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
@@ -73,6 +75,25 @@ public final class Destinations {
                 .filter(node -> obstacle(group, arriving, node).isEmpty())
                 .map(Node::getId)
                 .findFirst();
+    }
+
+    /**
+     * The node for standby copies from which a failover could start: one of the present ones, or else any. Empty if there is
+     * none, or if the group does not fail over. A present node that is not ready is not judged.
+     */
+    public Optional<String> forFailover(
+            VolumeGroup group, Collection<String> arriving, String home, List<String> present) {
+        if (group.uses().stream()
+                .noneMatch(use -> FailoverLabel.LABEL.isIn(use.service().getSpec()))) {
+            return Optional.empty();
+        }
+        return present.stream()
+                .flatMap(id -> state.node(id).stream())
+                .filter(node -> node.getStatus().getState() != NodeState.NODE_READY
+                        || obstacle(group, List.of(), node).isEmpty())
+                .map(Node::getId)
+                .findFirst()
+                .or(() -> choose(group, arriving, home));
     }
 
     /** How many members of the group's services each node has, or is about to get. */

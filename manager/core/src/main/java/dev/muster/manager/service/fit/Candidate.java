@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -125,12 +126,16 @@ public final class Candidate {
     /** Whether a task of the group leaves enough for the places that are kept for other slots. */
     boolean leavesKeptPlaces(TaskGroup group, Optional<Task> former) {
         var others = keptFrom(group);
+        if (others.stream().anyMatch(KeptPlace::standsBy) && onlyReplaces(group, former)) {
+            others = others.stream().filter(place -> !place.standsBy()).toList();
+        }
         if (others.isEmpty()) {
             return true;
         }
         long replicas = replicasOf(group.serviceId(), former)
                 + others.stream()
-                        .filter(place -> place.task().getServiceId().equals(group.serviceId()))
+                        .filter(place ->
+                                !place.standsBy() && place.task().getServiceId().equals(group.serviceId()))
                         .count();
         var ports = HostPort.of(group.revision());
         boolean leaves = (group.maxReplicas() <= 0 || replicas < group.maxReplicas())
@@ -138,6 +143,22 @@ public final class Candidate {
                 && freeBeside(others, group.reservations(), former).covers(group.reservations());
         withheld |= !leaves;
         return leaves;
+    }
+
+    /** Whether a task of the group would take no more than the room of one that it replaces here. */
+    private boolean onlyReplaces(TaskGroup group, Optional<Task> former) {
+        Predicate<Task> makesRoom = task -> isHere(task)
+                && TaskStates.holds(task)
+                && task.getServiceId().equals(group.serviceId())
+                && KeptPlace.between(task, state.revision(task), group.revision())
+                                .claim()
+                        == KeptPlace.Claim.RETURNS;
+        return former.filter(makesRoom).isPresent()
+                || gone.stream()
+                                .flatMap(id -> state.task(id).stream())
+                                .filter(makesRoom)
+                                .count()
+                        > placedByService.getOrDefault(group.serviceId(), 0);
     }
 
     /** The places that a task of the group has to leave room for. */
@@ -149,7 +170,7 @@ public final class Candidate {
         return kept().stream()
                 .filter(place ->
                         !place.isFor(group) && group.competesWith(place.task(), place.reserved(), place.ports()))
-                .filter(place -> own.isEmpty() || own.get().claim().yieldsTo(place.claim()))
+                .filter(place -> own.isEmpty() || own.get().yieldsTo(place))
                 .toList();
     }
 

@@ -185,7 +185,7 @@ public final class FilterDetails {
         return list(
                 leftOut.stream()
                         .flatMap(candidate -> candidate.keptFrom(group).stream()
-                                .map(place -> name(candidate.node()) + " keeps room for " + place.describe(state)))
+                                .map(place -> place.describe(state, name(candidate.node()))))
                         .limit(MAX + 1)
                         .toList(),
                 "; ");

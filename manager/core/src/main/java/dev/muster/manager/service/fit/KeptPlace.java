@@ -8,22 +8,32 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.service.placement.GenericPool;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The room on a node that is kept for the next task of a slot. It also counts as one of the service's replicas there.
+ * The room on a node that is kept for the next task of a slot. Unless it only stands by, it also counts as one of the
+ * service's replicas there.
  *
  * @param task of the slot: the one that had the place, or any other if the slot arrives
+ * @param home only for a standby place, while the slot's node is up: the id of that node
  */
-record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports) {
+record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports, String home) {
+    private static final Comparator<Task> PRECEDENCE =
+            Comparator.comparing(Task::getServiceId).thenComparingLong(Task::getSlot);
+
     enum Claim {
         /** The next task needs no more than the last one had here. */
         RETURNS,
         /** It needs more. Only what the last one had is kept. */
         GROWS,
         /** An operation brings the slot's data here. */
-        ARRIVES;
+        ARRIVES,
+        /** The slot would come here in a failover. */
+        STANDS_BY,
+        /** It arrives where it has stood by. */
+        TAKES_OVER;
 
         /**
          * Whether a slot has to leave room for another one. If the node is too small for both, they must not wait for
@@ -34,13 +44,15 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
                 case RETURNS -> false;
                 case GROWS -> other != GROWS;
                 case ARRIVES -> true;
+                case STANDS_BY, TAKES_OVER -> other != STANDS_BY;
             };
         }
     }
 
-    static KeptPlace arriving(Task task, ServiceRevision revision) {
+    /** All that a task of the revision needs. */
+    static KeptPlace whole(Claim claim, Task task, ServiceRevision revision, String home) {
         return new KeptPlace(
-                Claim.ARRIVES, task, revision.getTask().getResources().getReservations(), HostPort.of(revision));
+                claim, task, revision.getTask().getResources().getReservations(), HostPort.of(revision), home);
     }
 
     /** What the last task had, as far as the next one needs it. */
@@ -55,7 +67,20 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
         }
         var ports = new HashSet<>(HostPort.of(next));
         boolean grows = ports.retainAll(HostPort.of(before)) || !kept.build().equals(needs);
-        return new KeptPlace(grows ? Claim.GROWS : Claim.RETURNS, last, kept.build(), ports);
+        return new KeptPlace(grows ? Claim.GROWS : Claim.RETURNS, last, kept.build(), ports, "");
+    }
+
+    boolean standsBy() {
+        return claim == Claim.STANDS_BY;
+    }
+
+    /**
+     * Slots that would lose their node together need room together, so one of them has to look for another standby node.
+     * Once that node is lost, the first to fail over gets the room.
+     */
+    boolean yieldsTo(KeptPlace other) {
+        return claim.yieldsTo(other.claim)
+                || (!home.isEmpty() && home.equals(other.home) && PRECEDENCE.compare(other.task, task) < 0);
     }
 
     /** A pre_start step prepares the volumes of its slot, so it goes where the slot does. */
@@ -70,8 +95,12 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
                 && group.tasks().stream().anyMatch(this::isFor);
     }
 
-    String describe(ClusterState state) {
-        return SlotNames.of(state, task)
-                + (claim == Claim.ARRIVES ? ", whose data is moving there" : ", which will start there again");
+    String describe(ClusterState state, String host) {
+        var slot = SlotNames.of(state, task);
+        return switch (claim) {
+            case RETURNS, GROWS -> host + " keeps room for " + slot + ", which will start there again";
+            case ARRIVES, TAKES_OVER -> host + " keeps room for " + slot + ", whose data is moving there";
+            case STANDS_BY -> "room on " + host + " is kept for a failover of " + slot;
+        };
     }
 }

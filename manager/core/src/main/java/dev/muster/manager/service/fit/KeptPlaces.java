@@ -6,17 +6,21 @@ import dev.muster.api.Replicas;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
+import dev.muster.api.TaskLease;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.api.container.DeviceNames;
+import dev.muster.manager.service.fit.KeptPlace.Claim;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the places that are kept on a node: for slots that are between two tasks and have their data or devices there,
- * and for slots whose data an operation brings there. They follow from tasks and operations, so nothing has to release
- * them. Caches its results; one thread, one state.
+ * for slots whose data an operation brings there, and for slots that would fail over there. They follow from tasks and
+ * operations, so nothing has to release them. Caches its results; one thread, one state.
  */
 public final class KeptPlaces {
     private final ClusterState state;
@@ -38,13 +42,20 @@ public final class KeptPlaces {
     private @Nullable Map<String, List<StorageOperation>> operationsByTarget;
     private @Nullable Map<String, List<Task>> waitingByVolume;
 
+    private @Nullable Map<String, List<Task>> leasedByStandbyNode;
+
     KeptPlaces(ClusterState state) {
         this.state = state;
     }
 
     /** Whether the task's slot would lose its place if the task was deleted. */
     public static boolean dependOn(ClusterState state, Task task) {
-        return leftBy(state, task).isPresent();
+        boolean onStandbyNode = state.taskQueries().leasedTasks().stream()
+                .anyMatch(leased -> leased.getLease().getStandbyNode().equals(task.getNodeId()));
+        return leftBy(state, task, onStandbyNode).isPresent()
+                || (state.selections().failoverServices().containsKey(task.getServiceId())
+                        && namingStandbyNode(SlotNames.tasksAround(state, task)).equals(Optional.of(task))
+                        && wanted(state, task).isPresent());
     }
 
     List<KeptPlace> on(String nodeId) {
@@ -53,8 +64,13 @@ public final class KeptPlaces {
 
     private List<KeptPlace> find(String nodeId) {
         var places = new ArrayList<KeptPlace>();
-        for (var task : state.taskQueries().tasksThatLeft(nodeId)) {
-            leftBy(state, task).ifPresent(places::add);
+        var standingBy = standingBy(nodeId);
+        // The node may have too little room for a failover. That must not cost any slot the place that it has had.
+        boolean anySlot = !standingBy.isEmpty();
+        for (var task : anySlot
+                ? state.tasksByNode(nodeId).values()
+                : state.taskQueries().tasksThatLeft(nodeId)) {
+            leftBy(state, task, anySlot).ifPresent(places::add);
         }
         for (var operation : operationsTo(nodeId)) {
             var tasks = new ArrayList<>(state.tasksByNode(operation.getFrom()).values());
@@ -62,17 +78,53 @@ public final class KeptPlaces {
             StorageOperations.names(operation).forEach(name -> tasks.addAll(waitingFor(name)));
             for (var task : tasks) {
                 if (places.stream().noneMatch(place -> place.isFor(task))) {
-                    arriving(operation, task).ifPresent(places::add);
+                    boolean expected = standingBy.stream().anyMatch(place -> place.isFor(task));
+                    arriving(operation, task, expected ? Claim.TAKES_OVER : Claim.ARRIVES)
+                            .ifPresent(places::add);
                 }
+            }
+        }
+        for (var standby : standingBy) {
+            if (places.stream().noneMatch(place -> place.isFor(standby.task()))) {
+                places.add(standby);
             }
         }
         return places;
     }
 
-    private static Optional<KeptPlace> leftBy(ClusterState state, Task last) {
-        boolean devices = last.getAssignedResourcesList().stream().anyMatch(DeviceNames::isDevice);
+    private List<KeptPlace> standingBy(String nodeId) {
+        if (leasedByStandbyNode == null) {
+            leasedByStandbyNode = state.selections().failoverServices().keySet().stream()
+                    .flatMap(id -> state.slots(id).values().stream())
+                    .flatMap(slot -> namingStandbyNode(slot.values()).stream())
+                    .collect(Collectors.groupingBy(task -> task.getLease().getStandbyNode()));
+        }
+        var places = new ArrayList<KeptPlace>();
+        for (var task : leasedByStandbyNode.getOrDefault(nodeId, List.of())) {
+            if (SlotNames.tasksAround(state, task).stream()
+                    .noneMatch(other -> isPlaced(other) && other.getNodeId().equals(nodeId))) {
+                var home = NodeEligibility.unreachable(state.node(task.getNodeId())) ? "" : task.getNodeId();
+                wanted(state, task)
+                        .ifPresent(
+                                next -> places.add(KeptPlace.whole(Claim.STANDS_BY, next, state.revision(next), home)));
+            }
+        }
+        return places;
+    }
+
+    /** A new task gets its standby node only after it is placed. Until then that of the slot's last task counts. */
+    private static Optional<Task> namingStandbyNode(Collection<Task> slot) {
+        return slot.stream()
+                .filter(task -> !task.getLease().equals(TaskLease.getDefaultInstance()))
+                .max(Comparator.comparing(TaskTimes::created))
+                .filter(task -> !task.getLease().getStandbyNode().isEmpty());
+    }
+
+    /** @param anySlot also if the slot has neither data nor devices there */
+    private static Optional<KeptPlace> leftBy(ClusterState state, Task last, boolean anySlot) {
+        boolean briefly = anySlot || last.getAssignedResourcesList().stream().anyMatch(DeviceNames::isDevice);
         if (!wasPlaced(last)
-                || !(devices || HomeVolumes.hasLocal(state.revision(last).getTask()))) {
+                || !(briefly || HomeVolumes.hasLocal(state.revision(last).getTask()))) {
             return Optional.empty();
         }
         var slot = SlotNames.tasksAround(state, last);
@@ -84,11 +136,12 @@ public final class KeptPlaces {
         if (next == null || !newest.equals(Optional.of(last)) || next.getJobIteration() != last.getJobIteration()) {
             return Optional.empty();
         }
-        // Devices may be found elsewhere too, so they are kept only until the scheduler has tried the replacement.
+        // Room and devices may be found elsewhere too, so they are kept only until the scheduler has tried the
+        // replacement.
         boolean refused = TaskStates.active(next)
                 && !next.getStatus().getErr().isEmpty()
                 && next.getStatus().getReason().getCode() != Code.VOLUME_HELD;
-        if ((devices && !refused) || needsDataOf(state, next, last)) {
+        if ((briefly && !refused) || needsDataOf(state, next, last)) {
             return Optional.of(KeptPlace.between(last, state.revision(last), state.revision(next)));
         }
         return Optional.empty();
@@ -120,7 +173,7 @@ public final class KeptPlaces {
         return VolumeRecords.held(state, revision, last.getSlot(), last.getNodeId());
     }
 
-    private Optional<KeptPlace> arriving(StorageOperation operation, Task task) {
+    private Optional<KeptPlace> arriving(StorageOperation operation, Task task, Claim claim) {
         var next = wanted(state, task).orElse(null);
         if (next == null || Collections.disjoint(exclusive(state, next), StorageOperations.names(operation))) {
             return Optional.empty();
@@ -130,7 +183,7 @@ public final class KeptPlaces {
                 return Optional.empty();
             }
         }
-        return Optional.of(KeptPlace.arriving(next, state.revision(next)));
+        return Optional.of(KeptPlace.whole(claim, next, state.revision(next), ""));
     }
 
     /** The newest task of the same slot that is to run, or that has ended and may still be restarted. */

@@ -244,7 +244,7 @@ final class DuePass {
         var names = volumes.stream().map(Volume::getName).toList();
         var destinations = Destinations.forCopies(state);
         // Where the other volumes of its tasks have their copies, or are getting them.
-        var to = Stream.concat(
+        var present = Stream.concat(
                         group.records(state).stream()
                                 .map(volume -> volume.getStandby().getNodeId()),
                         active.stream()
@@ -255,7 +255,10 @@ final class DuePass {
                         && state.node(id)
                                 .filter(node -> keepsCopies(node, group, destinations))
                                 .isPresent())
-                .findFirst()
+                .toList();
+        var to = new Destinations(state)
+                .forFailover(group, names, first.getHome(), present)
+                .or(() -> present.stream().findFirst())
                 .or(() -> destinations.choose(group, names, first.getHome()));
         if (to.isEmpty()) {
             var failure = StorageFailure.newBuilder()
