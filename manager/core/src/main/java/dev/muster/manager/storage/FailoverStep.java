@@ -10,6 +10,7 @@ import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.host.DurationText;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -118,6 +120,11 @@ public record FailoverStep(ClusterState state, StorageOperation operation) {
         for (var use : VolumeGroup.stoppedBy(state, operation, operation.getFrom())) {
             if (FailoverLabel.LABEL.isIn(use.service().getSpec())) {
                 var id = use.service().getId();
+                var last = use.tasks().stream()
+                        .filter(task -> task.getNodeId().equals(operation.getFrom()))
+                        .max(Comparator.comparing(TaskTimes::created));
+                failover.setOldVolumes(FailoverTexts.oldVolumes(
+                        state, operation, last.map(state::revision).orElse(use.revision()), use.slot()));
                 services.put(
                         id,
                         with(

@@ -3,9 +3,9 @@ package dev.muster.manager.storage;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Failover;
 import dev.muster.api.OldVolumes;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
-import dev.muster.api.Task;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
@@ -17,13 +17,12 @@ public final class FailoverTexts {
 
     private FailoverTexts() {}
 
-    /** What {@link #oldData} needs in the record of a failover. It takes nothing from the task that may be secret. */
-    public static OldVolumes oldVolumes(ClusterState state, StorageOperation promotion, Task task) {
-        var revision = state.revision(task);
+    /** What {@link #oldData} needs in the record of a failover. It takes nothing from the revision that may be secret. */
+    static OldVolumes oldVolumes(ClusterState state, StorageOperation promotion, ServiceRevision revision, long slot) {
         var spec = revision.getTask().getContainer();
         var container = ContainerSpec.newBuilder().setImage(spec.getImage()).setUser(spec.getUser());
         for (var mount : spec.getMountsList()) {
-            HomeVolumes.name(revision, mount.getSource(), task.getSlot())
+            HomeVolumes.name(revision, mount.getSource(), slot)
                     .filter(name -> HomeVolumes.isLocal(mount)
                             && StorageOperations.names(promotion).contains(name))
                     .ifPresent(name -> container

@@ -1,0 +1,96 @@
+package dev.muster.manager.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.DataVersion;
+import dev.muster.api.Failover;
+import dev.muster.api.NodeState;
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageWork;
+import dev.muster.api.VolumeReport;
+import dev.muster.manager.service.volume.VolumeReports;
+import dev.muster.manager.simulation.Specs;
+import org.junit.jupiter.api.Test;
+
+class FailoverTextsTest {
+    private final FailoverCluster lab = new FailoverCluster(1, 3);
+    private String home = "";
+
+    private Failover failOver(ServiceSpec.Builder spec) {
+        var task = lab.deploy(spec);
+        home = task.getNodeId();
+        lab.simulation.node(
+                home,
+                node -> node.setDescription(node.getDescription().toBuilder().setDataDir("/my data")));
+        lab.lose(home, false);
+        lab.run(60);
+        return lab.state().service(task.getServiceId()).orElseThrow().getFailovers(0);
+    }
+
+    private String text(Failover failover) {
+        return FailoverTexts.oldData(lab.state(), failover);
+    }
+
+    @Test
+    void followsTheOldDataFromTheFailoverToItsEnd() {
+        var spec = Specs.image(FailoverCluster.local("db"), "pg");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .setUser("70")
+                .addEnv("PASSWORD=hidden")
+                .addEnv("PGDATA=/db_data/pg");
+        var failover = failOver(spec);
+        var aside = failover.getOldVolumes().getAside();
+        var place = "/my data/volumes/.storage/aside/" + aside;
+        var command =
+                ": copy=$(mktemp -d -p /var/tmp) && cp -a '" + place + "/.' $copy && muster run -d --name old-data"
+                        + " --network none -u 70 -e PGDATA=/db_data/pg -v $copy/db_data/_data:/db_data pg";
+        assertThat(aside).matches(StorageOperations::isOfFailover);
+        assertThat(failover.toString()).doesNotContain("hidden");
+        assertThat(text(failover))
+                .startsWith("When " + home + " is back and has stopped the old task, it moves the old data to " + place
+                        + ",")
+                .endsWith(command);
+
+        lab.simulation.nodeState(home, NodeState.NODE_READY);
+        lab.simulation.settle();
+        assertThat(text(failover)).startsWith("When " + home + " has stopped the old task");
+        assertThat(lab.cluster.work(home))
+                .filteredOn(StorageWork::hasRetire)
+                .singleElement()
+                .extracting(work -> work.getVolumes(0).getAside())
+                .isEqualTo(aside);
+
+        var reported = ReportedVolume.newBuilder().setName("db_data").putAside(aside, DataVersion.getDefaultInstance());
+        report(VolumeReport.newBuilder().addVolumes(reported));
+        lab.run(1);
+        assertThat(text(failover))
+                .startsWith(home + " keeps the old data in " + place + " until")
+                .endsWith(command);
+
+        report(VolumeReport.newBuilder().addVolumes(reported.clearAside()));
+        assertThat(text(failover)).isEqualTo(home + " no longer has the old data.");
+    }
+
+    private void report(VolumeReport.Builder report) {
+        new VolumeReports(lab.state(), home, lab.simulation.now())
+                .changes(report.build())
+                .forEach(lab.simulation::commit);
+    }
+
+    @Test
+    void promisesNothingAboutARemovedNode() {
+        var failover = failOver(FailoverCluster.local("db")).toBuilder()
+                .setFrom("removed")
+                .build();
+
+        assertThat(text(failover)).startsWith(home + " has been removed").doesNotContain("week");
+    }
+
+    @Test
+    void sharedStorageLeavesNoOldData() {
+        assertThat(text(failOver(FailoverCluster.shared("db")))).isEmpty();
+    }
+}
