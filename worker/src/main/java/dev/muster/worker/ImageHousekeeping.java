@@ -75,9 +75,9 @@ final class ImageHousekeeping implements AutoCloseable {
         return images.collector().collect(inUse(), grace);
     }
 
-    /** The names, with digest, of the images that local containers and tasks need. */
+    /** The names, with digest, of the images that local containers and tasks need, or that a failover would need. */
     Set<String> inUse() {
-        var names = new TreeSet<String>();
+        var names = new TreeSet<>(images.standby().names());
         here.onDisk().forEach(container -> names.add(container.imageName()));
         var local = controllers.get();
         notEnded(local.tasks(), local.statuses()).forEach(task -> name(task).ifPresent(names::add));

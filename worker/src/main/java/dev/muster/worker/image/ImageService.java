@@ -35,6 +35,16 @@ public interface ImageService extends AutoCloseable {
     /** The images that {@link #ensure} gets from other nodes, without asking a registry. */
     ClusterImages shared();
 
+    StandbyImages standby();
+
+    /** What to {@link #ensure} for a task of the revision: the very image that is kept for its failover, if that is here. */
+    default ImageReference forRevision(String revisionId, ImageReference ref) {
+        return standby()
+                .pinned(revisionId, ref)
+                .filter(pinned -> find(pinned).isPresent())
+                .orElse(ref);
+    }
+
     /** The image if it is present and unpacked, without asking any registry. */
     Optional<ImageHandle> find(ImageReference ref);
 

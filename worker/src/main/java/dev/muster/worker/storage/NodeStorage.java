@@ -19,6 +19,7 @@ public final class NodeStorage implements AutoCloseable {
     private final Clones clones;
     private final VolumeGenerations generations;
     private final TransferServer transfers;
+    private final StandbyChecks standby;
     private final Thread sweeping;
 
     /**
@@ -45,6 +46,8 @@ public final class NodeStorage implements AutoCloseable {
         var sweeper = new Sweeper(layout, executor, node.volumes().reporter()::mayDelete);
         executor.onFailure(work -> sweeper.discard(work.getOperationId()));
         executor.handle(StorageWork.KindCase.PREPARE, (work, _) -> prepare(new StartCheck(node), work.getPrepare()));
+        this.standby = new StandbyChecks(node, StandbyChecks.PAUSES);
+        executor.handle(StorageWork.KindCase.STANDBY, (work, _) -> standby.serve(work.getStandby()));
         executor.handle(StorageWork.KindCase.SEND, (work, _) -> sender.serve(work, transfers));
         executor.handle(StorageWork.KindCase.RECEIVE, receiver::receive);
         executor.handle(StorageWork.KindCase.INSTALL, installer::install);
@@ -58,7 +61,7 @@ public final class NodeStorage implements AutoCloseable {
 
     private static void prepare(StartCheck check, PrepareWork work) throws InterruptedException {
         for (var container : work.getContainersMap().entrySet()) {
-            var obstacle = check.obstacle(container.getValue());
+            var obstacle = check.obstacle(work.getRevisionIdsOrDefault(container.getKey(), ""), container.getValue());
             if (obstacle.isPresent()) {
                 throw new WorkFailure("service " + container.getKey()
                         + " could not start here, so nothing was stopped: " + obstacle.get());
@@ -82,6 +85,7 @@ public final class NodeStorage implements AutoCloseable {
     public NodeDescription describe() {
         return NodeDescription.newBuilder()
                 .setListenPort(transfers.advertisedPort())
+                .putAllStandbyChecks(standby.results())
                 .setDataDir(String.valueOf(layout.volumes().toAbsolutePath().getParent()))
                 .build();
     }

@@ -102,6 +102,10 @@ public record StorageLayout(Path volumes) {
     /** The directories that a work needs for itself. */
     Set<Path> claims(StorageWork work) {
         var claims = new HashSet<Path>();
+        if (work.hasStandby()) {
+            // It uses no directory, but must not overlap with its own earlier run.
+            claims.add(child(root(), work.getId()));
+        }
         for (var volume : work.getVolumesList()) {
             claims.addAll(claims(work, volume));
             if (!volume.getAside().isEmpty()) {

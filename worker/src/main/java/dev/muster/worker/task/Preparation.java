@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Ids;
 import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
@@ -101,7 +102,8 @@ final class Preparation {
             hostname = node.facts().hostname();
         }
         files = injected;
-        var reference = ImageService.reference(expanded.getImage());
+        var reference =
+                node.images().forRevision(Ids.revision(assigned.task()), ImageService.reference(expanded.getImage()));
         var plan = networkPlan;
         ParallelSteps.run(List.of(
                 () -> imageLogAndVolumes(reference, expanded),

@@ -2,7 +2,9 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
+import dev.muster.api.ImageReference;
 import dev.muster.api.KernelSettings;
+import dev.muster.api.StandbyCheck;
 import dev.muster.api.Task;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /**
  * Finds out whether a service's container could start on this node, before the one on another node is stopped for it. It
@@ -24,14 +27,22 @@ public record StartCheck(NodeServices node) {
     private static final int MAX_ATTEMPTS = 3;
 
     /** Why it could not; empty if nothing speaks against it. */
-    public Optional<String> obstacle(ContainerSpec spec) throws InterruptedException {
+    public Optional<String> obstacle(String revisionId, ContainerSpec spec) throws InterruptedException {
+        return Optional.of(check(revisionId, spec, (_, _) -> {}).getProblem()).filter(text -> !text.isEmpty());
+    }
+
+    /** The same as a report. {@code pulled} gets each image as soon as it is here. */
+    public StandbyCheck check(String revisionId, ContainerSpec spec, BiConsumer<ImageReference, ImageHandle> pulled)
+            throws InterruptedException {
+        var result = StandbyCheck.newBuilder().setLacksImage(true);
         try {
-            var image = pull(spec.getImage(), spec);
+            var image = pull(revisionId, spec.getImage(), spec, pulled);
             for (var step : spec.getHooks().getPreStartList()) {
                 if (!step.getImage().isEmpty()) {
-                    pull(step.getImage(), spec);
+                    pull(revisionId, step.getImage(), spec, pulled);
                 }
             }
+            result.clearLacksImage();
             spec.getMountsList().forEach(new TaskMounts(node)::check);
             var task = new AssignedTask(
                     Task.getDefaultInstance(),
@@ -42,17 +53,26 @@ public record StartCheck(NodeServices node) {
                     Driver.getDefaultInstance());
             new Isolation(node, task, KernelSettings.getDefaultInstance()).check(spec);
             node.runtime().check(image, spec);
-            return Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of(String.valueOf(TaskFailure.of(e).getMessage()));
+            result.setProblem(String.valueOf(TaskFailure.of(e).getMessage()));
         }
+        return result.build();
     }
 
-    private ImageHandle pull(String image, ContainerSpec spec) throws InterruptedException {
-        var auth = spec.getPull().getRegistryAuth();
+    private ImageHandle pull(
+            String revisionId, String image, ContainerSpec spec, BiConsumer<ImageReference, ImageHandle> pulled)
+            throws InterruptedException {
+        var reference = ImageService.reference(image);
+        var handle = pull(
+                node.images().forRevision(revisionId, reference), spec.getPull().getRegistryAuth());
+        pulled.accept(reference, handle);
+        return handle;
+    }
+
+    private ImageHandle pull(ImageReference reference, String auth) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return Preparation.pull(node.images(), ImageService.reference(image), auth, node.nanoClock());
+                return Preparation.pull(node.images(), reference, auth, node.nanoClock());
             } catch (ImageFailure e) {
                 if (!e.temporary() || attempt == MAX_ATTEMPTS) {
                     throw e;

@@ -6,6 +6,7 @@ import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.PullProgress;
+import dev.muster.worker.image.StandbyImages;
 import dev.muster.worker.runtime.ImageConfig;
 import dev.muster.worker.runtime.ImageHandle;
 import java.io.IOException;
@@ -25,6 +26,7 @@ public final class FakeImages implements ImageService {
     private final Map<String, ImageConfig> present = new ConcurrentHashMap<>();
     private final Map<String, ImageFailure> failing = new ConcurrentHashMap<>();
     private final ClusterLogins logins = new ClusterLogins();
+    private final StandbyImages standby = new StandbyImages();
     private final ClusterImages shared = new ClusterImages();
     private final CountDownLatch never = new CountDownLatch(1);
     final List<String> auths = new CopyOnWriteArrayList<>();
@@ -81,6 +83,11 @@ public final class FakeImages implements ImageService {
     @Override
     public ClusterImages shared() {
         return shared;
+    }
+
+    @Override
+    public StandbyImages standby() {
+        return standby;
     }
 
     @Override

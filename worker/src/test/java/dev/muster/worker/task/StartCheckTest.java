@@ -25,7 +25,7 @@ class StartCheckTest {
     }
 
     private Optional<String> obstacle(ContainerSpec.Builder spec) throws InterruptedException {
-        return new StartCheck(lab.services).obstacle(spec.build());
+        return new StartCheck(lab.services).obstacle("", spec.build());
     }
 
     private static Mount.Builder volume() {

@@ -68,13 +68,14 @@ public final class SharedImages {
                 .toList();
     }
 
-    /** The revisions whose images a node gets before a storage operation brings their tasks there. */
+    /** The revisions whose images a node gets before a storage operation or a failover brings their tasks there. */
     public static List<ServiceRevision> prepared(ClusterState state, String nodeId) {
-        return state.operations().values().stream()
+        var ofOperations = state.operations().values().stream()
                 .filter(one -> one.getStep() == StorageOperation.Step.PREPARING
                         && one.getTo().equals(nodeId))
                 .flatMap(one -> one.getPreparedList().stream())
-                .flatMap(id -> Stream.ofNullable(state.revisions().get(id)))
+                .flatMap(id -> Stream.ofNullable(state.revisions().get(id)));
+        return Stream.concat(ofOperations, StandbyNodes.revisions(state, nodeId).stream())
                 .toList();
     }
 

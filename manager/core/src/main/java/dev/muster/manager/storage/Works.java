@@ -3,16 +3,19 @@ package dev.muster.manager.storage;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.InstallWork;
 import dev.muster.api.LetterCase;
+import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.SendWork;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.StandbyWork;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StandbyNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,6 +33,45 @@ public final class Works {
                 .filter(one -> one.getFrom().equals(nodeId) || one.getTo().equals(nodeId))
                 .flatMap(one -> of(state, one, nodeId).stream())
                 .toList();
+    }
+
+    /** A node's work for the tasks that would fail over to it. It belongs to no operation. */
+    public static List<StorageWork> ofStandbyNode(ClusterState state, String nodeId) {
+        return StandbyNodes.revisions(state, nodeId).stream()
+                .map(revision -> StorageWork.newBuilder()
+                        .setId("standby-" + revision.getId())
+                        .setStandby(StandbyWork.newBuilder()
+                                .setRevisionId(revision.getId())
+                                .setContainer(withoutSecrets(toCheck(revision))))
+                        .build())
+                .toList();
+    }
+
+    /** Only what a node checks. Variables, commands and the options of volumes may have passwords. */
+    private static ContainerSpec withoutSecrets(ContainerSpec spec) {
+        var least = ContainerSpec.newBuilder()
+                .setImage(spec.getImage())
+                .setPull(spec.getPull())
+                .setUser(spec.getUser())
+                .addAllGroups(spec.getGroupsList())
+                .setPrivileged(spec.getPrivileged())
+                .addAllDevices(spec.getDevicesList())
+                .addAllDeviceRequests(spec.getDeviceRequestsList())
+                .addAllMounts(spec.getMountsList());
+        least.getMountsBuilderList().stream()
+                .filter(Mount.Builder::hasVolume)
+                .forEach(mount -> mount.getVolumeBuilder()
+                        .clearLabels()
+                        .getDriverBuilder()
+                        .clearOptions());
+        for (var step : spec.getHooks().getPreStartList()) {
+            least.getHooksBuilder()
+                    .addPreStartBuilder()
+                    .setImage(step.getImage())
+                    .setPrivileged(step.getPrivileged())
+                    .setPerReplica(step.getPerReplica());
+        }
+        return least.build();
     }
 
     private static Stream<ServiceRevision> prepared(ClusterState state, StorageOperation operation) {
@@ -99,7 +141,9 @@ public final class Works {
                             String.join(" ", operation.getPreparedList()).hashCode()));
             var containers = work.getPrepareBuilder();
             prepared(state, operation)
-                    .forEach(revision -> containers.putContainers(revision.getServiceName(), toCheck(revision)));
+                    .forEach(revision -> containers
+                            .putContainers(revision.getServiceName(), toCheck(revision))
+                            .putRevisionIds(revision.getServiceName(), revision.getId()));
             return Optional.of(work.build());
         }
         boolean copying = step == StorageOperation.Step.COPYING;

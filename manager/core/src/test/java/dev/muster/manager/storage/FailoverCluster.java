@@ -7,6 +7,7 @@ import dev.muster.api.LeaseReport;
 import dev.muster.api.Names;
 import dev.muster.api.NodeState;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StandbyCheck;
 import dev.muster.api.Task;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.service.volume.Leases;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Simulated nodes whose guards follow their lists, and whose witnesses confirm fences, while they are ready. */
@@ -31,6 +33,9 @@ public final class FailoverCluster {
 
     /** What the guards add to their reports. */
     public GuardReport guardsFind = GuardReport.getDefaultInstance();
+
+    /** What standby nodes report; empty: nothing yet. */
+    public Optional<StandbyCheck> standbyNodesFind = Optional.of(StandbyCheck.getDefaultInstance());
 
     /** The first nodes are the managers. Only the last two take tasks. */
     public FailoverCluster(int managers, int workers) {
@@ -101,8 +106,13 @@ public final class FailoverCluster {
             }
         }
         var node = state().node(id).orElseThrow().toBuilder();
-        if (!node.getDescription().getLeases().equals(report.build())) {
-            node.getDescriptionBuilder().setLeases(report);
+        var before = node.getDescription();
+        var description = node.getDescriptionBuilder().setLeases(report).clearStandbyChecks();
+        for (var work : Works.ofStandbyNode(state(), id)) {
+            standbyNodesFind.ifPresent(
+                    check -> description.putStandbyChecks(work.getStandby().getRevisionId(), check));
+        }
+        if (!description.build().equals(before)) {
             simulation.replace(node.build());
         }
     }

@@ -10,6 +10,7 @@ import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.PullProgress;
+import dev.muster.worker.image.StandbyImages;
 import dev.muster.worker.image.archive.Upload;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments.Configuration;
@@ -67,6 +68,7 @@ public final class ContainerdImages implements ImageService {
     private final KnownImages known = new KnownImages();
     private final KeyedLocks pulls = new KeyedLocks();
     private final ClusterLogins logins = new ClusterLogins();
+    private final StandbyImages standby = new StandbyImages();
     private final PullWatch watch;
     private final SharedSource.Parts shared;
 
@@ -219,6 +221,11 @@ public final class ContainerdImages implements ImageService {
     @Override
     public ClusterImages shared() {
         return shared.cluster();
+    }
+
+    @Override
+    public StandbyImages standby() {
+        return standby;
     }
 
     @Override

@@ -90,6 +90,9 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
             }
         }
         homes.forEach(id -> changes.addNotRunning(after.tasksByNode(id).values()));
+        if (update.touched().touches(Kind.KIND_REGISTRY) || update.touched().touches(Kind.KIND_SHARED_IMAGE)) {
+            after.taskQueries().leasedTasks().forEach(changes::addStandbyNode);
+        }
         if (update.touched().touches(Kind.KIND_SECRET)) {
             after.clusterVolumes().values().stream()
                     .filter(volume -> volume.getSpec().getSecretsCount() > 0)
@@ -135,6 +138,13 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
             Stream.concat(was.stream(), is.stream())
                     .flatMap(Leases::witnesses)
                     .forEach(witness -> own.add(witness.getNodeId()));
+            Stream.concat(was.stream(), is.stream()).forEach(this::addStandbyNode);
+        }
+    }
+
+    private void addStandbyNode(Task task) {
+        if (!task.getLease().getStandbyNode().isEmpty()) {
+            own.add(task.getLease().getStandbyNode());
         }
     }
 

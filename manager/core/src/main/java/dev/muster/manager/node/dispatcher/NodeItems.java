@@ -263,11 +263,10 @@ final class NodeItems {
                     ItemKey.lease(grant.getTaskId()),
                     Assignment.newBuilder().setLease(grant).build());
         }
-        for (var work : Works.of(state, nodeId)) {
-            items.put(
-                    ItemKey.work(work.getId()),
-                    Assignment.newBuilder().setStorageWork(work).build());
-        }
+        Stream.concat(Works.of(state, nodeId).stream(), Works.ofStandbyNode(state, nodeId).stream())
+                .forEach(work -> items.put(
+                        ItemKey.work(work.getId()),
+                        Assignment.newBuilder().setStorageWork(work).build()));
         for (var revision : SharedImages.prepared(state, nodeId)) {
             addLogin(state, revision, items);
             SharedImages.usedBy(state, revision.getTask().getContainer())

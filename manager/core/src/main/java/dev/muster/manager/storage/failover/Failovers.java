@@ -22,6 +22,7 @@ import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.StandbyNodes;
 import dev.muster.manager.storage.Destinations;
 import dev.muster.manager.storage.FailoverStep;
 import dev.muster.manager.storage.Operations;
@@ -164,7 +165,8 @@ public final class Failovers {
                             : Optional.empty())
                     .or(() -> sharedClusterVolume(task))
                     .or(() -> limits.tooSoon(service, task.getSlot()))
-                    .or(() -> limits.widerFailure(home));
+                    .or(() -> limits.widerFailure(home))
+                    .or(() -> unprepared(writers, home, standby));
         }
         // A task that is to stop anyway serves nobody, so nothing is gained by waiting.
         var beginsAt =
@@ -227,7 +229,8 @@ public final class Failovers {
                         .flatMap(use -> limits.tooSoon(use.service(), use.slot()).stream())
                         .findFirst())
                 .or(() -> limits.widerFailure(home))
-                .or(() -> limits.failedAttempt(group, home));
+                .or(() -> limits.failedAttempt(group, home))
+                .or(() -> unprepared(writers, home, standby));
         return new FailoverPlan(
                 service,
                 slot,
@@ -303,6 +306,14 @@ public final class Failovers {
                         ? Optional.empty()
                         : Optional.of("the task's guard on " + host + " gets no answer from " + Words.few(silent)
                                 + ": check that the data path port is open between them"));
+    }
+
+    /** Only beforehand: once the home is down, the standby node tries again. */
+    private Optional<String> unprepared(List<Task> writers, String home, String standby) {
+        return writers.stream()
+                .filter(_ -> !NodeEligibility.isDown(state.node(home)))
+                .flatMap(task -> StandbyNodes.obstacle(state, task, standby).stream())
+                .findFirst();
     }
 
     /** Detaching a cluster volume takes it from all tasks of the node. */

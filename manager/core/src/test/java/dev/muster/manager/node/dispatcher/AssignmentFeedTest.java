@@ -10,9 +10,12 @@ import dev.muster.api.Annotations;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Generation;
+import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.TaskState;
 import dev.muster.api.label.IngressLabel;
@@ -97,6 +100,27 @@ class AssignmentFeedTest {
         assertThat(messages).hasSize(1);
         assertThat(messages.getFirst().getChangesList()).hasSizeLessThan(2 * agent.size());
         assertThat(agent).isEqualTo(AssignmentSets.of(cluster.state(), "node1"));
+    }
+
+    @Test
+    void aStandbyNodeHasItsWorkAndTheLoginOnlyWhileItStandsBy() {
+        cluster.task("web1", task -> task.setStatus(Cluster3.status(TaskState.TASK_FAILED)));
+        cluster.node("node1", node -> node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_3_0));
+        take();
+        var work = ItemKey.work("standby-" + Ids.revision("0web", 1));
+
+        cluster.task("web2", task -> task.getLeaseBuilder().setStandbyNode("node1"));
+        take();
+        assertThat(agent).containsKey(work);
+        cluster.create(
+                ClusterLogin.newBuilder().setId("docker.io").setAuth("first").build());
+        take();
+        assertThat(agent).containsKey(ItemKey.login("docker.io"));
+        assertThat(agent.values()).noneMatch(Assignment::hasSecret);
+
+        cluster.task("web2", task -> task.getLeaseBuilder().setStandbyNode("node3"));
+        take();
+        assertThat(agent).doesNotContainKeys(work, ItemKey.login("docker.io"));
     }
 
     @Test
