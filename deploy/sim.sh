@@ -2,8 +2,9 @@
 # Simulates clusters under faults: managers and workers that crash, are cut off or suspended, clocks that jump, networks that
 # delay, duplicate and reorder, and users who keep working meanwhile. Then checks that the guarantees held and that the
 # healed cluster converges.
-#   sim.sh [--data] (--seeds N | --minutes M) [--from S] [--no-build]
+#   sim.sh [--data | --failover] (--seeds N | --minutes M) [--from S] [--no-build]
 #   --data       simulate a volume instead: moves, backups, restores and standby copies under faults
+#   --failover   simulate a service with muster.failover instead: its guard, its witnesses and its failovers
 #   --seeds N    the number of clusters, each made from one seed
 #   --minutes M  run one seed after the other until the time is over
 #   --from S     the first seed (default: 1); to repeat a failed seed S, use --seeds 1 --from S
@@ -23,10 +24,11 @@ usage() {
     exit 2
 }
 
-unit='' count='' from=1 build=yes main=simulation.faults.SimulationMain many=300
+unit='' count='' from=1 build=yes main=simulation.faults.SimulationMain many=300 failover=false
 while [ $# -gt 0 ]; do
     case $1 in
     --data) main=storage.DataSimulationMain many=50 ;;
+    --failover) failover=true ;;
     --seeds | --minutes)
         number "$1" "${2:-}"
         [ -z "$unit" ] || [ "--$unit" = "$1" ] || die "use either --seeds or --minutes"
@@ -54,5 +56,5 @@ step "$count $unit from seed $from"
 if [ "$unit" = minutes ]; then many=3; fi
 if [ "$count" -ge "$many" ]; then level=4; else level=1; fi
 exec "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmn256m -XX:TieredStopAtLevel="$level" \
-    -cp "$manager/test-classes:$manager/classes:$(cat "$manager/test.classpath")" \
+    -Dmuster.failover="$failover" -cp "$manager/test-classes:$manager/classes:$(cat "$manager/test.classpath")" \
     "dev.muster.manager.$main" "$from" "--$unit" "$count"

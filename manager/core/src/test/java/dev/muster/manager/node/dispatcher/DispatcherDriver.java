@@ -5,8 +5,10 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.KnownTable;
+import dev.muster.api.NodeDescription;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
+import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.table.KnownTables;
@@ -98,6 +100,16 @@ public final class DispatcherDriver implements AutoCloseable {
     }
 
     /** Blocks. */
+    public void updateDescription(String nodeId, String sessionId, NodeDescription description) {
+        dispatcher.updateDescription(nodeId, sessionId, description);
+    }
+
+    /** Blocks. */
+    public void reportWork(String nodeId, String sessionId, StorageReport report) {
+        dispatcher.reportWork(nodeId, sessionId, report);
+    }
+
+    /** Blocks. */
     public void reportVolumes(String nodeId, String sessionId, VolumeReport report) {
         dispatcher.reportVolumes(nodeId, sessionId, report);
     }
@@ -184,6 +196,17 @@ public final class DispatcherDriver implements AutoCloseable {
         return KnownTables.of(NetworkItems.table(state, networkId).values()).messages();
     }
 
+    /** What a task was told about its volumes depends on when it was sent. */
+    private static Assignment withoutVolumes(Assignment item) {
+        return item.hasTask()
+                ? Assignment.newBuilder()
+                        .setTask(item.getTask().toBuilder()
+                                .clearExpectedVolumes()
+                                .clearLeftVolumes())
+                        .build()
+                : item;
+    }
+
     /** Where what an agent has differs from what it is to have; empty if nowhere. */
     public static Optional<String> difference(ClusterState state, String nodeId, Map<AssignmentKey, Assignment> has) {
         var wanted = new LinkedHashMap<>(AssignmentSets.of(state, nodeId));
@@ -195,7 +218,7 @@ public final class DispatcherDriver implements AutoCloseable {
             if (found == null) {
                 return Optional.of(nodeId + " does not have " + entry.getKey());
             }
-            if (!NodeItems.same(found, entry.getValue())) {
+            if (!NodeItems.same(withoutVolumes(found), entry.getValue())) {
                 return Optional.of(nodeId + " has " + entry.getKey() + " as it was");
             }
         }

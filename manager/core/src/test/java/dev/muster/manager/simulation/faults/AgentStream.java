@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,11 @@ final class AgentStream {
     }
 
     void register(SessionRequest request) {
-        register("192.0.2." + nodeId.substring(nodeId.length() - 1), request);
+        register(address(nodeId), request);
+    }
+
+    static String address(String nodeId) {
+        return "192.0.2." + nodeId.substring(nodeId.length() - 1);
     }
 
     void register(String from, SessionRequest request) {
@@ -118,7 +123,7 @@ final class AgentStream {
 
     /** Perhaps twice, the second time late: as if the first answer had been lost. */
     void report(String sessionId, List<UpdateTaskStatusRequest.Update> reports) {
-        record(sessionId, reports, () -> agent.recorded(reports));
+        call(dispatcher -> dispatcher.updateTasks(nodeId, sessionId, reports), () -> agent.recorded(reports));
         if (link.network().doubles()) {
             manager.host()
                     .afterAtMost(
@@ -133,9 +138,10 @@ final class AgentStream {
         }
     }
 
-    private void record(String sessionId, List<UpdateTaskStatusRequest.Update> reports, Runnable answer) {
+    /** Any other call of the session. */
+    void call(Consumer<DispatcherDriver> call, Runnable answer) {
         call(() -> {
-            manager.term().dispatcher().updateTasks(nodeId, sessionId, reports);
+            call.accept(manager.term().dispatcher());
             return answer;
         });
     }

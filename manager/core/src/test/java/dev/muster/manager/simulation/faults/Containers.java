@@ -2,13 +2,16 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.Task;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Every container that runs anywhere, whatever managers and agents know of it. */
 final class Containers {
     private final Map<String, Running> running = new TreeMap<>();
+    private final Set<String> frozen = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
 
     record Running(String host, Task task) {}
@@ -18,6 +21,9 @@ final class Containers {
     interface Observer {
         /** One starts while the others run. */
         void starts(Running one, List<Running> others);
+
+        /** One that has started begins or ceases to write: it is thawed, frozen or ended. */
+        default void writes(Running one, boolean writes) {}
     }
 
     void observe(Observer observer) {
@@ -32,7 +38,21 @@ final class Containers {
     }
 
     void end(String taskId) {
+        freeze(taskId, true);
         running.remove(taskId);
+        frozen.remove(taskId);
+    }
+
+    /** Does nothing unless the task has a container. */
+    void freeze(String taskId, boolean wanted) {
+        var one = running.get(taskId);
+        if (one != null && (wanted ? frozen.add(taskId) : frozen.remove(taskId))) {
+            observers.forEach(observer -> observer.writes(one, !wanted));
+        }
+    }
+
+    boolean writes(String taskId) {
+        return runs(taskId) && !frozen.contains(taskId);
     }
 
     boolean runs(String taskId) {
@@ -41,7 +61,9 @@ final class Containers {
 
     /** The host has lost its power. */
     void endAllOn(String host) {
-        running.values().removeIf(one -> one.host().equals(host));
+        all().stream()
+                .filter(one -> one.host().equals(host))
+                .forEach(one -> end(one.task().getId()));
     }
 
     List<Running> all() {

@@ -13,6 +13,7 @@ import dev.muster.manager.state.Rejection;
 import dev.muster.manager.state.Verdict;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +53,34 @@ final class Coverage implements History.Observer {
         /** An update came to its end. */
         UPDATE,
         /** An update stopped after failures, or was taken back. */
-        FAILED_UPDATE
+        FAILED_UPDATE,
+        /** A guard froze its task. */
+        FREEZE,
+        /** A guard thawed its task. */
+        THAW,
+        /** A lease got other witnesses. */
+        WITNESS_CHANGE,
+        /** A task was fenced while its guard could follow one of several lists. */
+        FENCE_WITH_LISTS,
+        /** A fence was lifted. */
+        LIFTED_FENCE,
+        /** A task was fenced again. */
+        SECOND_FENCE,
+        /** A service on shared storage failed over. */
+        FAILOVER,
+        /** A service failed over to its standby copy. */
+        PROMOTION,
+        /** A task started while the one before it was frozen. */
+        START_BESIDE_FROZEN,
+        /** A task with a guard was lost with a manager's host. */
+        MANAGER_AS_HOME,
+        /** The time of a failover in a healthy cluster was checked. */
+        TIMED_FAILOVER;
+
+        /** Those that need the label {@code muster.failover}. */
+        static EnumSet<Seen> ofFailovers() {
+            return EnumSet.range(FREEZE, TIMED_FAILOVER);
+        }
     }
 
     private final Map<Seen, Integer> counts = new EnumMap<>(Seen.class);

@@ -10,14 +10,22 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** A loop that is shown false data about nodes. */
+/** A loop that is shown a false state. */
 final class DeceivedLoop implements ControlLoop {
     private final ControlLoop loop;
-    private final UnaryOperator<Node> nodes;
+    private final UnaryOperator<ClusterState> view;
 
-    DeceivedLoop(ControlLoop loop, UnaryOperator<Node> nodes) {
+    DeceivedLoop(ControlLoop loop, UnaryOperator<ClusterState> view) {
         this.loop = loop;
-        this.nodes = nodes;
+        this.view = view;
+    }
+
+    static DeceivedLoop aboutNodes(ControlLoop loop, UnaryOperator<Node> nodes) {
+        return new DeceivedLoop(loop, state -> {
+            var seen = new ClusterStateBuilder(state);
+            state.nodes().values().forEach(node -> seen.put(nodes.apply(node)));
+            return seen.build();
+        });
     }
 
     @Override
@@ -27,8 +35,6 @@ final class DeceivedLoop implements ControlLoop {
 
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
-        var seen = new ClusterStateBuilder(state);
-        state.nodes().values().forEach(node -> seen.put(nodes.apply(node)));
-        return loop.decide(seen.build(), now, random, touched);
+        return loop.decide(view.apply(state), now, random, touched);
     }
 }

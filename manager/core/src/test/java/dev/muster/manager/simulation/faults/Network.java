@@ -46,6 +46,10 @@ final class Network {
         blocked.add(new Pair(from.name(), to.name()));
     }
 
+    void unblock(Host from, Host to) {
+        blocked.remove(new Pair(from.name(), to.name()));
+    }
+
     void heal() {
         blocked.clear();
         weather = Weather.FAIR;

@@ -52,6 +52,16 @@ interface Plant {
         return false;
     }
 
+    /** From when a guard counts the lease that an answer gives. */
+    default long leaseBegin(long sentNanos, long answeredNanos) {
+        return sentNanos;
+    }
+
+    /** Whether a witness answers only while its daemon runs. */
+    default boolean witnessNeedsDaemon() {
+        return false;
+    }
+
     /** The term that agents are told. */
     default long toldTerm(long term) {
         return term;

@@ -301,7 +301,8 @@ enum PlantedBug implements Plant {
                 .map(loop -> switch (loop.name()) {
                     case "allocator" -> new RewritingLoop(loop, this::allocated, this::allocated);
                     case "scheduler" ->
-                        new RewritingLoop(new DeceivedLoop(loop, this::seen), this::scheduled, service -> service);
+                        new RewritingLoop(
+                                DeceivedLoop.aboutNodes(loop, this::seen), this::scheduled, service -> service);
                     default -> loop;
                 })
                 .toList();

@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,32 +41,46 @@ class PlantedBugsTest {
     @ParameterizedTest
     @EnumSource
     void aPlantedBugBreaksItsRule(PlantedBug bug) {
+        var seeds = IntStream.concat(
+                        IntStream.of(LIKELY_SEEDS.getOrDefault(bug, 1)), IntStream.rangeClosed(1, MAX_SEEDS))
+                .distinct()
+                .map(seed -> OF_JOBS.contains(bug.rule()) ? seed * World.WITH_JOBS : seed);
+        assertBreaks(bug, bug.rule(), seeds, seed -> Run.of(seed, bug));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPlantedBugInLeasesBreaksItsRule(PlantedLeaseBug bug) {
+        assertBreaks(bug, bug.rule(), bug.seeds().limit(MAX_SEEDS), seed -> Run.of(seed, new FailoverWorld(seed, bug)));
+    }
+
+    private static void assertBreaks(Plant bug, Rule rule, IntStream candidates, IntFunction<Run> simulation) {
         try (var _ = Quiet.begin()) {
-            var seeds = IntStream.concat(
-                            IntStream.of(LIKELY_SEEDS.getOrDefault(bug, 1)), IntStream.rangeClosed(1, MAX_SEEDS))
-                    .distinct()
-                    .map(seed -> OF_JOBS.contains(bug.rule()) ? seed * World.WITH_JOBS : seed)
-                    .iterator();
-            var run = Run.of(seeds.nextInt(), bug);
+            var seeds = candidates.iterator();
+            var run = simulation.apply(seeds.nextInt());
             // In some runs, a bug breaks another rule first.
             while (run.failure()
                             .flatMap(failure -> failure.rule())
-                            .filter(bug.rule()::equals)
+                            .filter(rule::equals)
                             .isEmpty()
                     && seeds.hasNext()) {
-
-                run = Run.of(seeds.nextInt(), bug);
+                run = simulation.apply(seeds.nextInt());
             }
+
+            System.out.println(bug + " shows with seed " + run.seed());
             assertThat(run.failure()).as("%s in %s seeds", bug, MAX_SEEDS).isPresent();
-            assertThat(run.failure().get().rule()).as(run.report()).contains(bug.rule());
+            assertThat(run.failure().get().rule()).as(run.report()).contains(rule);
             assertThat(run.report())
-                    .startsWith("seed " + run.seed() + ": rule broken: " + bug.rule())
+                    .startsWith("seed " + run.seed() + ": rule broken: " + rule)
                     .contains("last events:\n");
         }
     }
 
     @Test
     void everyRuleHasABug() {
-        assertThat(Arrays.stream(PlantedBug.values()).map(PlantedBug::rule)).containsOnly(Rule.values());
+        assertThat(Stream.concat(
+                        Arrays.stream(PlantedBug.values()).map(PlantedBug::rule),
+                        Arrays.stream(PlantedLeaseBug.values()).map(PlantedLeaseBug::rule)))
+                .containsOnly(Rule.values());
     }
 }

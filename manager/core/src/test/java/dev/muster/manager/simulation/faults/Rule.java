@@ -12,6 +12,14 @@ enum Rule {
     SLOTS("no more tasks are wanted in a slot than the update order allows"),
     /** Workers run no more containers for a slot than the update order allows. */
     CONTAINERS("no more containers run for a slot than the update order allows"),
+    /** Also if its node is down: an old task never runs unfrozen once its successor has started. */
+    ONE_WRITER("a service with muster.failover never has two writers"),
+    /** From the beginning of the copy to the last write, unless a manager's clock was wrong. */
+    LOSS("a failover loses no more than its label allows"),
+    /** The loss of daemons, of the managers' hosts or of any one other host freezes nothing, and no freeze lasts. */
+    FREEZES("no task is frozen without need"),
+    /** In a cluster that is otherwise healthy. */
+    FAILOVERS("a service fails over when its host loses power"),
     /** Observed and desired states only grow. */
     FORWARD("observed state never goes backwards"),
     /** No address of a network is held twice. */

@@ -207,9 +207,17 @@ final class SimulatedCluster {
     }
 
     void runFor(Duration time) {
+        runUntil(time, () -> false);
+    }
+
+    /** Stops right after the event that makes the condition true, or when the time is over. */
+    void runUntil(Duration time, BooleanSupplier condition) {
         long end = timeline.nanos() + time.toNanos();
         while (timeline.hasEventBefore(end)) {
             timeline.step();
+            if (condition.getAsBoolean()) {
+                return;
+            }
         }
         timeline.advanceTo(end);
     }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +33,14 @@ final class SimulatedWorker {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DESCRIPTION_PAUSE = Duration.ofSeconds(3);
     private static final double JITTER = 0.2;
 
     private final Host host;
-    private final NodeDescription description;
     private final Network network;
     private final Map<String, SimulatedManager> managers;
     private final Containers containers;
+    private NodeDescription description;
     private int boots;
 
     // The journal
@@ -78,6 +81,39 @@ final class SimulatedWorker {
         return description;
     }
 
+    /** The managers get it as soon as they may. */
+    void describe(NodeDescription now) {
+        description = now;
+        if (session != null) {
+            session.sendDescription();
+        }
+    }
+
+    private NodeDescription withBoot() {
+        return description.toBuilder().setBoot("boot" + boots).build();
+    }
+
+    WorkerTasks tasks() {
+        return tasks;
+    }
+
+    /** Empty without a session. */
+    String sessionId() {
+        return session == null ? "" : session.id;
+    }
+
+    /** Does nothing without a session, and ends one in which there is no answer. */
+    void call(Consumer<DispatcherDriver> call, Runnable answer) {
+        if (session != null && connected()) {
+            var answered = new AtomicBoolean();
+            session.endUnless(CALL_TIMEOUT, answered::get);
+            session.stream.call(call, () -> {
+                answered.set(true);
+                answer.run();
+            });
+        }
+    }
+
     Map<AssignmentKey, Assignment> assigned() {
         return assigned;
     }
@@ -116,9 +152,8 @@ final class SimulatedWorker {
         var manager = managers.get(name);
         var next = new Session(manager);
         session = next;
-        next.stream.register(SessionRequest.newBuilder()
-                .setDescription(description.toBuilder().setBoot("boot" + boots))
-                .build());
+        next.stream.register(
+                SessionRequest.newBuilder().setDescription(withBoot()).build());
         next.endUnless(REGISTRATION_TIMEOUT, () -> !next.id.isEmpty());
     }
 
@@ -146,6 +181,8 @@ final class SimulatedWorker {
         private KnownTables known = KnownTables.NONE;
         private boolean reporting;
         private long beats;
+        private NodeDescription described = description;
+        private boolean describing;
 
         private Session(SimulatedManager manager) {
             stream = new AgentStream(nodeId(), manager, network.connect(host, manager.host()), this);
@@ -230,6 +267,17 @@ final class SimulatedWorker {
                 tasks.sayAgain();
             }
             stream.acknowledge(generation);
+        }
+
+        private void sendDescription() {
+            if (!id.isEmpty() && !describing && !description.equals(described)) {
+                describing = true;
+                described = description;
+                var sent = withBoot();
+                call(
+                        dispatcher -> dispatcher.updateDescription(nodeId(), id, sent),
+                        () -> host.after(DESCRIPTION_PAUSE, () -> describing = false));
+            }
         }
 
         private void flush() {

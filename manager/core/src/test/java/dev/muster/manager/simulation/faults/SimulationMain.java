@@ -8,11 +8,12 @@ public final class SimulationMain {
     private SimulationMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        boolean failover = Boolean.getBoolean("muster.failover");
         var seen = new ConcurrentSkipListMap<Coverage.Seen, Integer>();
         boolean passed;
         try (var _ = Quiet.begin()) {
-            passed = Exploration.run("deploy/sim.sh", arguments, seed -> {
-                var run = Run.of(seed, Plant.NONE);
+            passed = Exploration.run(failover ? "deploy/sim.sh --failover" : "deploy/sim.sh", arguments, seed -> {
+                var run = Run.of(seed, failover ? new FailoverWorld(seed, Plant.NONE) : new World(seed, Plant.NONE));
                 run.seen().forEach((what, times) -> seen.merge(what, times, Integer::sum));
                 return new Exploration.Outcome(
                         seed,

@@ -3,8 +3,10 @@ package dev.muster.manager.simulation.faults;
 import dev.muster.api.Assignment;
 import dev.muster.api.Ids;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,9 +14,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The tasks in a worker's journal, and the steps that its agent takes with their containers. */
 final class WorkerTasks {
+    private static final Duration RETRY = Duration.ofMillis(300);
+
     private final Host host;
     private final Containers containers;
     private final Consumer<SimulatedTask> report;
@@ -23,12 +28,27 @@ final class WorkerTasks {
     /** Of one life of the agent. */
     private final Set<String> stepping = new HashSet<>();
 
+    private Predicate<Task> mayStart = _ -> true;
+
     /** @param forget gets the id of a task of which nothing is to be reported any more */
     WorkerTasks(Host host, Containers containers, Consumer<SimulatedTask> report, Consumer<String> forget) {
         this.host = host;
         this.containers = containers;
         this.report = report;
         this.forget = forget;
+    }
+
+    /** Other starts wait. */
+    void startOnlyIf(Predicate<Task> condition) {
+        mayStart = condition;
+    }
+
+    /** Those that have not ended, as they were last assigned. */
+    List<Task> open() {
+        return tasks.values().stream()
+                .filter(task -> !task.ended())
+                .map(SimulatedTask::task)
+                .toList();
     }
 
     /** The agent has started again. */
@@ -99,6 +119,13 @@ final class WorkerTasks {
         task.next(host.random()).ifPresent(step -> {
             stepping.add(key);
             host.after(step.after(), () -> {
+                if (step.state() == TaskState.TASK_STARTING && !mayStart.test(task.task())) {
+                    host.after(RETRY, () -> {
+                        stepping.remove(key);
+                        carryOn(task);
+                    });
+                    return;
+                }
                 stepping.remove(key);
                 if (!task.ended() && TaskStates.mayObserve(task.state(), step.state())) {
                     boolean overtaken = task.stopping() && !key.endsWith(" stop") && !TaskStates.terminal(step.state());

@@ -6,6 +6,7 @@
  * <p>Start reading at {@link dev.muster.manager.simulation.faults.World}, which puts it together;
  * {@link dev.muster.manager.simulation.faults.Mishaps} injects the faults, and
  * {@link dev.muster.manager.simulation.faults.Rule} names what must hold nevertheless.
+ * {@link dev.muster.manager.simulation.faults.FailoverWorld} does the same for leases and failovers.
  */
 @NullMarked
 package dev.muster.manager.simulation.faults;
