@@ -2,6 +2,7 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Availability;
 import dev.muster.api.DataVersion;
 import dev.muster.api.Failover;
 import dev.muster.api.NodeState;
@@ -10,6 +11,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageWork;
 import dev.muster.api.VolumeReport;
+import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.Specs;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,25 @@ class FailoverTextsTest {
 
         report(VolumeReport.newBuilder().addVolumes(reported.clearAside()));
         assertThat(text(failover)).isEqualTo(home + " no longer has the old data.");
+    }
+
+    @Test
+    void noLaterFailoverUsesUpTheOldData() {
+        var aside = failOver(Specs.labelled(FailoverCluster.local("db"), FailoverLabel.LABEL.key(), "720h"))
+                .getOldVolumes()
+                .getAside();
+        lab.simulation.availability(home, Availability.AVAILABILITY_PAUSE);
+        lab.simulation.nodeState(home, NodeState.NODE_READY);
+        lab.run(5);
+        var version = lab.cluster.volume("db_data").getVersion().toBuilder()
+                .setGeneration(1)
+                .build();
+        report(VolumeReport.newBuilder()
+                .addVolumes(ReportedVolume.newBuilder().setName("db_data").putAside(aside, version)));
+
+        lab.lose(lab.cluster.task("db").getNodeId(), false);
+
+        assertThat(lab.plan("db").obstacle()).get().asString().contains("the old data of its last failover");
     }
 
     private void report(VolumeReport.Builder report) {

@@ -259,6 +259,8 @@ public final class Failovers {
                 reason = volume.getPolicy().hasStandby()
                         ? "has no standby copy yet"
                         : "has no standby copy: give it the label " + VolumeLabels.STANDBY.key();
+            } else if (StorageOperations.isOfFailover(copy.standby().get().getAside())) {
+                reason = "has no usable copy but the old data of its last failover, so a person has to choose";
             } else if (!CopyList.isReachable(state, copy.standby().get())) {
                 reason = "has its standby copy on " + NodeName.of(state, copy.standbyNode())
                         + ", which is down or cannot use it";
