@@ -6,7 +6,9 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
+import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
@@ -60,6 +62,9 @@ public final class SoleManager {
                 changes.update(other);
             }
         }
+        state.taskQueries().leasedTasks().stream()
+                .filter(task -> !task.hasFence() || Fences.isPending(task))
+                .forEach(task -> changes.update(unenforced(task)));
         var known = state.node(survivor.nodeId());
         if (known.isPresent()) {
             changes.update(asManager(known.get().toBuilder(), survivor, now));
@@ -97,6 +102,13 @@ public final class SoleManager {
             unheard.getStatusBuilder().setState(NodeState.NODE_UNKNOWN).setSince(Timestamps.of(now));
         }
         return unheard.build();
+    }
+
+    /** Its guard may follow a list that this state lacks, so these witnesses prove nothing until it has reported again. */
+    private static Task unenforced(Task task) {
+        var next = task.toBuilder();
+        next.getLeaseBuilder().getListsBuilderList().forEach(list -> list.setEnforced(false));
+        return next.build();
     }
 
     private static Node asWorker(Node node, Instant now) {
