@@ -12,6 +12,8 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
@@ -21,6 +23,7 @@ import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -91,16 +94,24 @@ record OperationResult(
 
     /** The data of the fenced tasks counts again, so they stop gracefully, unless another of their volumes is replaced. */
     private void liftFences() {
-        var begun = Timestamps.instant(operation.getMeta().getCreatedAt());
         for (var task : VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom())) {
-            if (task.hasFence()
-                    && !Timestamps.instant(task.getFence().getSince()).isBefore(begun)
+            if (mayLift(task)
                     && VolumeRecords.names(state.revision(task), task.getSlot())
                             .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
                             .allMatch(this::staysAtHome)) {
                 changes.update(task.toBuilder().clearFence().build());
             }
         }
+    }
+
+    /** The successor of a frozen task that was told to stop may run already. A failover's fence does not depend on clocks. */
+    private boolean mayLift(Task task) {
+        if (task.getFence().getAutomatic()) {
+            return operation.hasMaxLoss() && (Fences.isPending(task) || !TaskStates.stopRequested(task));
+        }
+        var begun = Timestamps.instant(operation.getMeta().getCreatedAt());
+        return task.hasFence()
+                && !Timestamps.instant(task.getFence().getSince()).isBefore(begun);
     }
 
     private boolean staysAtHome(Volume volume) {

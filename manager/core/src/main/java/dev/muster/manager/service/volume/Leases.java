@@ -7,6 +7,7 @@ import dev.muster.api.LeaseGrant;
 import dev.muster.api.LeaseReport;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -168,9 +169,12 @@ public final class Leases {
         if (!protects(state, task) || TaskStates.extra(task)) {
             return Optional.empty();
         }
+        var spec = state.service(task.getServiceId()).orElseThrow().getSpec();
+        // Scaling down may have left the only replica any number.
+        boolean anySlot = Replicas.of(spec) == 1 && !ReplicaIdentity.has(spec.getTask());
         return state.taskQueries().leasedTasks().stream()
                 .filter(other -> other.getServiceName().equals(task.getServiceName())
-                        && other.getSlot() == task.getSlot()
+                        && (anySlot || other.getSlot() == task.getSlot())
                         && !TaskStates.extra(other))
                 .filter(other -> !other.getId().equals(task.getId()) && blocksSlot(state, other))
                 .findFirst();

@@ -1,5 +1,6 @@
 package dev.muster.manager.storage.loop;
 
+import dev.muster.api.Durations;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
 import dev.muster.api.StorageOperation;
@@ -75,6 +76,11 @@ final class OperationReconciler implements ControlLoop {
             var deadline = OperationStep.stopDeadline(operation);
             if (operation.getStep() == StorageOperation.Step.STOPPING && deadline.isAfter(now)) {
                 decision = decision.orWakeAt(deadline);
+            }
+            // A failover that waits beyond its limit has to fail, and to lift its fences.
+            var limit = Timestamps.instant(operation.getDataAt()).plus(Durations.duration(operation.getMaxLoss()));
+            if (operation.hasMaxLoss() && !limit.isBefore(now)) {
+                decision = decision.orWakeAt(limit.plusMillis(1));
             }
             if (operation.hasReport()) {
                 decision = decision.orWakeAt(now.plus(Disruptions.RECHECK));

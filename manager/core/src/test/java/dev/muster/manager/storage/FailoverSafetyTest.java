@@ -1,0 +1,58 @@
+package dev.muster.manager.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import org.junit.jupiter.api.Test;
+
+/** Rare ways to a second writer, or to a task that is replaced for nothing. */
+class FailoverSafetyTest {
+    private final FailoverCluster nodes = new FailoverCluster(1, 2);
+
+    @Test
+    void theOnlyReplicaWaitsForAnOldTaskWithAnotherNumber() {
+        var first = nodes.deploy(FailoverCluster.shared("db"));
+        nodes.simulation.scale("db", 2);
+        nodes.run(10);
+        // Scaling down takes the replica that does not run.
+        nodes.simulation.crash(nodes.current(first));
+        nodes.simulation.scale("db", 1);
+        nodes.run(30);
+        var old = nodes.cluster.task("db");
+        assertThat(old.getSlot()).isEqualTo(2);
+
+        nodes.slow.add("node1");
+        nodes.lose(old.getNodeId(), true);
+        nodes.simulation.scale("db", 0);
+        nodes.run(2);
+        nodes.simulation.scale("db", 1);
+        nodes.run(90);
+        assertThat(nodes.cluster.task("db").getSlot()).isOne();
+        assertThat(nodes.cluster.task("db").getNodeId()).isEmpty();
+
+        nodes.slow.clear();
+        nodes.run(10);
+        assertThat(nodes.cluster.task("db")).matches(TaskStates::runs);
+    }
+
+    @Test
+    void aFailoverThatFailsLiftsTheFenceOfALeaderWhoseClockIsBehind() {
+        var old = nodes.deploy(FailoverCluster.local("db"));
+        nodes.slow.add("node1");
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(20);
+        var fenced = nodes.current(old).toBuilder();
+        assertThat(fenced.getFence().getAutomatic()).isTrue();
+        fenced.getFenceBuilder().setSince(Timestamps.of(nodes.simulation.now().minusSeconds(60)));
+        nodes.simulation.replace(fenced.build());
+
+        // By then too much would be lost.
+        nodes.run(300);
+        assertThat(nodes.current(old).hasFence()).isFalse();
+        nodes.slow.clear();
+        nodes.run(60);
+        assertThat(nodes.current(old)).matches(TaskStates::active);
+        assertThat(nodes.simulation.service("db").getFailoversList()).isEmpty();
+    }
+}
