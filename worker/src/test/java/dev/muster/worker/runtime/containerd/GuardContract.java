@@ -1,0 +1,109 @@
+package dev.muster.worker.runtime.containerd;
+
+import static dev.muster.worker.task.TaskLab.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.ResourceRequirements;
+import dev.muster.worker.kernel.KernelFiles;
+import dev.muster.worker.runtime.ContainerNetwork;
+import dev.muster.worker.runtime.ContainerPlan;
+import dev.muster.worker.runtime.ContainerRuntime;
+import dev.muster.worker.runtime.ContainerSummary.Phase;
+import dev.muster.worker.runtime.ImageHandle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What each OCI runtime must do with a container below a parent cgroup that a guard freezes. */
+interface GuardContract {
+    ContainerRuntime runtime();
+
+    ImageHandle image();
+
+    String containersCgroup();
+
+    private GuardedCgroup created(String id, String script) {
+        var resources = ResourceRequirements.newBuilder();
+        resources.getLimitsBuilder().setMemoryBytes(16 << 20);
+        runtime()
+                .create(new ContainerPlan(
+                        id,
+                        Map.of(),
+                        image(),
+                        ContainerSpec.newBuilder()
+                                .addAllCommand(List.of("sh", "-c", script))
+                                .build(),
+                        resources.build(),
+                        "box",
+                        new ContainerNetwork.Isolated(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of(),
+                        Optional.empty(),
+                        true));
+        return GuardedCgroup.of(containersCgroup(), id);
+    }
+
+    private void delete(GuardedCgroup parent) throws IOException {
+        runtime().delete(parent.containerId());
+        parent.remove(containersCgroup());
+        assertThat(CgroupFiles.directories(containersCgroup() + "/guarded-" + parent.containerId()))
+                .noneMatch(Files::exists);
+    }
+
+    @Test
+    default void noResumeAndNoKillThawsTheParent() throws Exception {
+        var parent = created("frozen", "sleep 1000 & sleep 1000");
+        runtime().start("frozen");
+        runtime().pause("frozen");
+        parent.setFrozen(true);
+
+        runtime().resume("frozen");
+        assertThat(runtime().kill("frozen", 15, false)).isTrue();
+
+        assertThat(parent.isFrozen()).isTrue();
+        assertThat(runtime().find("frozen").orElseThrow().phase()).isEqualTo(Phase.RUNNING);
+        parent.setFrozen(false);
+        Path own = parent.freezer()
+                .resolveSibling("frozen")
+                .resolve(parent.freezer().getFileName());
+        await("the thaw", () -> List.of("THAWED", "0").contains(KernelFiles.text(own)));
+        parent.setFrozen(true);
+        assertThat(runtime().kill("frozen", 9, false)).isTrue();
+        assertThat(runtime()
+                        .await("frozen", Duration.ofMinutes(1))
+                        .orElseThrow()
+                        .exitCode())
+                .isEqualTo(137);
+        assertThat(parent.isFrozen()).isTrue();
+        delete(parent);
+    }
+
+    @Test
+    default void deletesAContainerThatWasFrozenBeforeItsStart() throws IOException {
+        var parent = created("unstarted", "true");
+        parent.setFrozen(true);
+
+        delete(parent);
+    }
+
+    @Test
+    default void aGuardedContainerHasItsMemoryLimit() throws Exception {
+        var parent = created("hungry", "a=x; while :; do a=$a$a; done");
+        runtime().start("hungry");
+
+        assertThat(runtime()
+                        .await("hungry", Duration.ofMinutes(1))
+                        .orElseThrow()
+                        .oomKilled())
+                .isTrue();
+        delete(parent);
+    }
+}
