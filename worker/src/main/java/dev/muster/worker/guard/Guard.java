@@ -50,6 +50,7 @@ final class Guard {
     private Optional<Duration> failingSince = Optional.empty();
     private String failure = "";
     private boolean frozen;
+    private boolean killed;
 
     Guard(Guards host, GuardedCgroup cgroup, GuardProcess process, Task task) {
         this.host = host;
@@ -129,7 +130,8 @@ final class Guard {
     private void pass() {
         var current = task;
         boolean over = isOver(current);
-        if ((isReplaced(current) || ((over || abandoned) && cgroup.isFrozen())) && cgroup.kill()) {
+        if ((isReplaced(current) || ((over || abandoned) && cgroup.isFrozen())) && cgroup.kill() && !killed) {
+            killed = true;
             LOG.log(
                     Level.INFO,
                     "task {0} is killed without a grace period: another may have its place",

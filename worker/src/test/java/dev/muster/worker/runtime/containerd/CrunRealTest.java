@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("kernel")
-class CrunRealTest extends ContainerdRuntimeRealTest implements CdiContract {
+class CrunRealTest extends ContainerdRuntimeRealTest implements CdiContract, GuardContract {
+
+    @Override
+    public ContainerdConfig config() {
+        return containerd.config();
+    }
 
     @Override
     public Path cdiDirectory() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ResourceRequirements;
+import dev.muster.host.Program;
 import dev.muster.worker.kernel.KernelFiles;
 import dev.muster.worker.runtime.ContainerNetwork;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -26,7 +27,11 @@ interface GuardContract {
 
     ImageHandle image();
 
-    String containersCgroup();
+    ContainerdConfig config();
+
+    private String containersCgroup() {
+        return config().containersCgroup();
+    }
 
     private GuardedCgroup created(String id, String script) {
         var resources = ResourceRequirements.newBuilder();
@@ -84,6 +89,26 @@ interface GuardContract {
                 .isEqualTo(137);
         assertThat(parent.isFrozen()).isTrue();
         delete(parent);
+    }
+
+    /** The freeze may come just after the runtime has looked. runc then blocks the shim, and crun refuses. */
+    @Test
+    default void killsAContainerInWhichACommandIsStarting() throws Exception {
+        var parent = created("blocked", "exec sleep 1000");
+        runtime().start("blocked");
+        parent.setFrozen(true);
+        var exec = "ctr --address \"$0\" --namespace \"$1\" tasks exec --exec-id late blocked true";
+        try (var late = new Program("sh", "-c", exec, config().socket().toString(), config().namespace()).start()) {
+            await(
+                    "the command",
+                    () -> !late.handle().isAlive()
+                            || runtime().processes("blocked").size() > 1);
+
+            runtime().kill("blocked", 9, true);
+
+            assertThat(runtime().await("blocked", Duration.ofMinutes(1))).isPresent();
+            delete(parent);
+        }
     }
 
     @Test

@@ -4,7 +4,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 @Tag("kernel")
-class RuncRealTest extends ContainerdRuntimeRealTest implements CdiContract {
+class RuncRealTest extends ContainerdRuntimeRealTest implements CdiContract, GuardContract {
+
+    @Override
+    public ContainerdConfig config() {
+        return containerd.config();
+    }
 
     @Override
     public Path cdiDirectory() {
