@@ -210,6 +210,16 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiD
         Overlay.destroyAll(config.overlayConfig(OverlayConfig.ALONE, OverlayConfig.DEFAULT_VXLAN_PORT));
     }
 
+    /** Closes the services that are needed until the agent and the networks are closed. */
+    static void close(NodeServices services) {
+        services.checks().close();
+        services.health().close();
+        services.guards().close();
+        services.logs().close();
+        services.images().close();
+        services.runtime().close();
+    }
+
     static void clearHost(WorkerConfig config, NodeServices services, ContainerdDaemon daemon) {
         services.addresses().remove();
         services.proxy().remove();

@@ -380,12 +380,7 @@ public final class WorkerNode implements AutoCloseable {
         standalones.close();
         agent.close();
         services.networks().close();
-        services.checks().close();
-        services.health().close();
-        services.guards().close();
-        services.logs().close();
-        services.images().close();
-        services.runtime().close();
+        NodeParts.close(services);
         client.close();
         daemon.close();
         claim.close();
