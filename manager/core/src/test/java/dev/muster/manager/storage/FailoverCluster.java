@@ -69,6 +69,11 @@ public final class FailoverCluster {
         return StorageCluster.mounting(shared(name), name + "_data", Map.of("muster.standby", "10s"));
     }
 
+    public static ServiceSpec.Builder unlabelled(ServiceSpec.Builder spec) {
+        spec.getAnnotationsBuilder().removeLabels(FailoverLabel.LABEL.key());
+        return spec;
+    }
+
     /** Returns the service's task. */
     public Task deploy(ServiceSpec.Builder spec) {
         cluster.deploy(spec);

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Makes the {@link FailoverPlan}s of all slots with the label. Reads all services. One thread, one state. */
+/** Makes the {@link FailoverPlan}s of all slots with the label. For local volumes, it reads all services. One thread, one state. */
 public final class Failovers {
     /** From the beginning of a failover to the end of the lease, and from the loss of a host to that beginning. */
     private static final Duration FENCING = Duration.ofSeconds(25);
@@ -68,8 +68,8 @@ public final class Failovers {
 
     private List<FailoverPlan> plans(Predicate<String> homes) {
         var plans = new ArrayList<FailoverPlan>();
-        for (var service : state.services().values()) {
-            if (!FailoverLabel.LABEL.isIn(service.getSpec()) || service.hasStopped() || service.getPendingDelete()) {
+        for (var service : state.selections().failoverServices().values()) {
+            if (service.hasStopped() || service.getPendingDelete()) {
                 continue;
             }
             for (var slot : state.slots(service.getId()).values()) {
