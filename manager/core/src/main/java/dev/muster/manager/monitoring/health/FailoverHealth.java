@@ -112,7 +112,13 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
 
     /** The obstacle as a sentence; empty if there is none. */
     public String why() {
-        return plan.obstacle().map(Words::sentence).orElse("");
+        // A task gets its lease when it starts.
+        boolean starting = !isHomeLost()
+                && state.tasksBySlot(plan.service().getId(), plan.slot()).stream()
+                        .noneMatch(TaskStates::up);
+        return plan.obstacle()
+                .map(text -> starting ? "Its task has not started yet." : Words.sentence(text))
+                .orElse("");
     }
 
     /** Begins a text about one of several slots. */

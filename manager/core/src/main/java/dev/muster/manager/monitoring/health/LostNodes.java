@@ -67,8 +67,22 @@ public record LostNodes(ClusterState state, List<Node> lost) {
         return linked.stream()
                 .map(problem -> problem.getTopic() == Topic.NODE
                         ? nodes.withEffects(problem, effects.getOrDefault(problem.getId(), List.of()))
-                        : problem)
+                        : failsOver(problem, effects.getOrDefault(problem.getLostNode(), List.of()))
+                                ? problem.toBuilder()
+                                        .setWhy("It waits for its failover.")
+                                        .clearFix()
+                                        .build()
+                                : problem)
                 .toList();
+    }
+
+    /** Whether it is that of a service which needs no advice, because its failover has no obstacle. */
+    private static boolean failsOver(HealthProblem problem, List<HealthProblem> effects) {
+        return problem.getTopic() == Topic.SERVICE
+                && !problem.getLostNode().isEmpty()
+                && effects.stream()
+                        .anyMatch(one ->
+                                one.getTopic() == Topic.FAILOVER && one.getId().equals(problem.getId()));
     }
 
     private Optional<String> cause(HealthProblem problem) {
@@ -120,16 +134,20 @@ public record LostNodes(ClusterState state, List<Node> lost) {
                 .filter(effect -> effect.getTopic() == Topic.FAILOVER)
                 .limit(MAX_FAILOVERS)
                 .toList();
-        // What fails over needs no advice.
         var services = effects.stream()
                 .filter(effect -> effect.getTopic() == Topic.SERVICE)
-                .filter(effect ->
-                        failovers.stream().noneMatch(one -> one.getId().equals(effect.getId())))
+                .filter(effect -> !failsOver(effect, effects))
                 .sorted(Problems.WORST_FIRST)
                 .toList();
         var told = Problems.withMore(node, host(state, node.getId()));
         for (var failover : failovers) {
             told = Problems.withMore(told, failover.getName() + " " + failover.getText() + ".");
+        }
+        if (!failovers.isEmpty()) {
+            told = told.toBuilder()
+                    .setFix(
+                            "Check the host, its network and musterd. Do not remove the node before the failover is complete.")
+                    .build();
         }
         told = Problems.withMore(told, services.isEmpty() ? tasks(node.getId()) : services(services));
         if (HostAnswers.of(state, node.getId()).isAlive()

@@ -147,6 +147,8 @@ class FailoverNotificationsTest {
                 .asString()
                 .contains(home + " is down", "db begins to fail over to ", "unless " + home + " returns")
                 .doesNotContain("promote");
+        assertThat(status().getProblemsList())
+                .noneMatch(problem -> (problem.getWhy() + problem.getFix()).matches(".*(promote|node rm).*"));
         while (nodes.simulation.service("db").getFailoversCount() == 0) {
             assertThat(messages(1)).isEmpty();
             assertThat(problems(Topic.FAILOVER)).noneMatch(Problems::isFailing);
