@@ -61,7 +61,7 @@ public final class FailoverTexts {
                     + ", or else in " + volumes + ".";
         }
         var look = " To look at it, start a container on a copy, as root on " + host
-                + ", and add the options that the image needs: " + command(old.getContainer(), place);
+                + ", and add the options that the image needs:\n" + command(old.getContainer(), place);
         if (isToBeSetAside(state, old.getAside())) {
             return (NodeEligibility.unreachable(node) ? "When " + host + " is back and" : "When " + host)
                     + " has stopped the old task, it moves the old data to " + place + ", and keeps it for a week."
@@ -86,8 +86,9 @@ public final class FailoverTexts {
 
     /** On a copy, because a database writes as it recovers. Without a network, so that it cannot act on its outdated data. */
     private static String command(ContainerSpec container, String place) {
-        var text = new StringBuilder("copy=$(mktemp -d -p /var/tmp) && cp -a " + quoted(place + "/.")
-                + " $copy && muster run -d --name old-data --network none");
+        // Notifications escape ampersands for Slack, and other receivers would show that.
+        var text = new StringBuilder("copy=$(mktemp -d -p /var/tmp); if cp -a " + quoted(place + "/.")
+                + " \"$copy\"; then muster run -d --name old-data --network none");
         if (!container.getUser().isEmpty()) {
             text.append(" -u ").append(quoted(container.getUser()));
         }
@@ -98,7 +99,7 @@ public final class FailoverTexts {
                     .append(quoted(mount.getSource() + "/_data" + (subpath.isEmpty() ? "" : "/" + subpath) + ":"
                             + mount.getTarget()));
         }
-        return text + " " + quoted(container.getImage());
+        return text + " " + quoted(container.getImage()) + "; fi";
     }
 
     private static String quoted(String word) {

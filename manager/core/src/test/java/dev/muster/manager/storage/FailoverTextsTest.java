@@ -46,9 +46,9 @@ class FailoverTextsTest {
         var failover = failOver(spec);
         var aside = failover.getOldVolumes().getAside();
         var place = "/my data/volumes/.storage/aside/" + aside;
-        var command =
-                ": copy=$(mktemp -d -p /var/tmp) && cp -a '" + place + "/.' $copy && muster run -d --name old-data"
-                        + " --network none -u 70 -e PGDATA=/db_data/pg -v $copy/db_data/_data:/db_data pg";
+        var command = ":\ncopy=$(mktemp -d -p /var/tmp); if cp -a '" + place
+                + "/.' \"$copy\"; then muster run -d --name old-data"
+                + " --network none -u 70 -e PGDATA=/db_data/pg -v $copy/db_data/_data:/db_data pg; fi";
         assertThat(aside).matches(StorageOperations::isOfFailover);
         assertThat(failover.toString()).doesNotContain("hidden");
         assertThat(text(failover))

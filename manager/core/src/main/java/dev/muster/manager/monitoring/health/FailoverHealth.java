@@ -154,7 +154,10 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
                                         .map(at -> "Its writes since " + StorageOperations.time(Timestamps.of(at))
                                                 + " will be lost.")
                                         .orElse(""))
-                                .setFix("You need not do anything."))
+                                .setFix("It needs no command."
+                                        + (plan.dataAt().isPresent() && !plan.underWay()
+                                                ? " To lose nothing, bring " + home() + " back before it begins."
+                                                : "")))
                         .filter(_ -> isHomeLost());
             case WARN ->
                 Optional.of(problem(Mark.WARN, text())
