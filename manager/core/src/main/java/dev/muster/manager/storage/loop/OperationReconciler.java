@@ -1,7 +1,7 @@
 package dev.muster.manager.storage.loop;
 
-import dev.muster.api.Durations;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Durations;
 import dev.muster.api.Kind;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
