@@ -39,10 +39,12 @@ explore() {
 }
 
 plan() {
-    local simulated=$minutes data
+    local simulated=$minutes data failover
     if [ -z "$why_no_cluster" ]; then simulated=$((minutes / 4)); fi
     data=$(((simulated + 2) / 3))
-    echo "simulation explore sim.sh --minutes $((simulated - data)) --from $seed"
+    failover=$((simulated / 4))
+    echo "simulation explore sim.sh --minutes $((simulated - data - failover)) --from $seed"
+    if [ "$failover" -gt 0 ]; then echo "failover-simulation explore sim.sh --failover --minutes $failover --from $seed"; fi
     echo "data-simulation explore sim.sh --data --minutes $data --from $seed"
     if [ -n "$why_no_cluster" ]; then
         echo "clusters skip_clusters"
