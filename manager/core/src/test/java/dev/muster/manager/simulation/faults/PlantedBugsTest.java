@@ -21,19 +21,17 @@ class PlantedBugsTest {
     private static final int MAX_SEEDS = 40;
 
     /** Tried first, which only saves time: a change to the loops may make another seed show the bug. */
-    private static final Map<PlantedBug, Integer> LIKELY_SEEDS = Map.of(
-            PlantedBug.CLONE_AS_REBOOT,
-            World.WITH_CLONES,
-            PlantedBug.NO_WAIT,
-            2,
-            PlantedBug.STALE_READS,
-            17,
-            PlantedBug.EXTRA_JOB_TASK,
-            4,
-            PlantedBug.ENDLESS_CPUS,
-            27,
-            PlantedBug.ENDLESS_RESOURCES,
-            33);
+    private static final Map<PlantedBug, Integer> LIKELY_SEEDS = Map.ofEntries(
+            Map.entry(PlantedBug.CLONE_AS_REBOOT, World.WITH_CLONES),
+            Map.entry(PlantedBug.NO_SECOND_ATTEMPT, 2),
+            Map.entry(PlantedBug.NO_TAG_CHECKS, 8),
+            Map.entry(PlantedBug.NO_WAIT, 2),
+            Map.entry(PlantedBug.NO_START, 4),
+            Map.entry(PlantedBug.STALE_READS, 18),
+            Map.entry(PlantedBug.EXTRA_JOB_TASK, 4),
+            Map.entry(PlantedBug.ENDLESS_MEMORY, 3),
+            Map.entry(PlantedBug.ENDLESS_CPUS, 27),
+            Map.entry(PlantedBug.ENDLESS_RESOURCES, 24));
 
     private static final Set<Rule> OF_JOBS =
             EnumSet.of(Rule.ONE_RUN, Rule.CERTIFICATES, Rule.FOLLOWING, Rule.LOGINS, Rule.NOTIFICATIONS);

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 /** Bugs in leases and failovers that are planted on purpose, each with the seeds of {@link FailoverWorld} that suit it. */
 enum PlantedLeaseBug implements Plant {
     /** A guard counts the lease from when it reads the answer, and not from the probe's sending. */
-    TIMING_FROM_ANSWER(Rule.ONE_WRITER, Races.Race.STALLED_GUARD) {
+    TIMING_FROM_ANSWER(Rule.ONE_WRITER, Races.Race.STALLED_GUARD, 2) {
         @Override
         public long leaseBegin(long sentNanos, long answeredNanos) {
             return answeredNanos;
         }
     },
     /** A fence is confirmed without the standby witness. */
-    FORGOTTEN_WITNESS(Rule.ONE_WRITER, Races.Race.DEAF_WITNESS) {
+    FORGOTTEN_WITNESS(Rule.ONE_WRITER, Races.Race.DEAF_WITNESS, 1) {
         @Override
         public List<ControlLoop> loops(List<ControlLoop> loops) {
             return ignoring(
@@ -43,7 +43,7 @@ enum PlantedLeaseBug implements Plant {
         }
     },
     /** A fence is confirmed by the witnesses of the last list alone. */
-    FORGOTTEN_LIST(Rule.ONE_WRITER, Races.Race.EARLIER_LIST) {
+    FORGOTTEN_LIST(Rule.ONE_WRITER, Races.Race.EARLIER_LIST, 2) {
         @Override
         public List<ControlLoop> loops(List<ControlLoop> loops) {
             return ignoring(
@@ -54,7 +54,7 @@ enum PlantedLeaseBug implements Plant {
         }
     },
     /** The number of an earlier fence of the task counts. */
-    STALE_CONFIRMATION(Rule.ONE_WRITER, Races.Race.SECOND_FENCE) {
+    STALE_CONFIRMATION(Rule.ONE_WRITER, Races.Race.SECOND_FENCE, 2) {
         @Override
         public List<ControlLoop> loops(List<ControlLoop> loops) {
             var numbers = new HashMap<List<String>, Long>();
@@ -103,8 +103,9 @@ enum PlantedLeaseBug implements Plant {
     private final int firstSeed;
     private final int seedStep;
 
-    PlantedLeaseBug(Rule rule, Races.Race race) {
-        this(rule, 20 + race.digit, 10);
+    /** @param tens of the first seed to try, which only saves time */
+    PlantedLeaseBug(Rule rule, Races.Race race, int tens) {
+        this(rule, 10 * tens + race.digit, 10);
     }
 
     PlantedLeaseBug(Rule rule, int firstSeed, int seedStep) {
