@@ -242,7 +242,8 @@ final class Guard {
     }
 
     private void logFreeze() {
-        if (cgroup.isFrozen() == frozen) {
+        // After a reboot, the cgroup of a task that is dead is frozen too.
+        if (cgroup.isFrozen() == frozen || !(frozen || cgroup.hasProcesses())) {
             return;
         }
         frozen = !frozen;

@@ -1,6 +1,7 @@
 package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Availability;
@@ -15,6 +16,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
+import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -77,6 +79,9 @@ class LostHomeTest {
         nodes.lose(old.getNodeId(), false);
         nodes.run(9);
         assertKept(old);
+        var removal = RemoveNodeRequest.newBuilder().setId(old.getNodeId()).build();
+        assertThatThrownBy(() -> nodes.simulation.control().nodes().remove(removal))
+                .hasMessageContaining("db has not failed over");
         nodes.run(50);
         assertFailedOver(old);
         assertThat(task().getNodeId()).isEqualTo(old.getLease().getStandbyNode());

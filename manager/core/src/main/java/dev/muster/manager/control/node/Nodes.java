@@ -198,6 +198,14 @@ public final class Nodes {
                         "node " + node.getId() + " is down, but " + reach.text() + ". " + Fences.services(writers)
                                 + " may still take writes there: switch the host off and try again after 15 seconds, or add --force");
             }
+            var guarded = writers.stream()
+                    .filter(task -> Leases.blocksSlot(state, task))
+                    .toList();
+            if (!request.getForce() && !guarded.isEmpty()) {
+                throw ControlFailure.precondition(
+                        "node " + node.getId() + " is down, but " + Fences.services(guarded)
+                                + " has not failed over, and its task is not known to be frozen: see `muster status`. To remove the node all the same, switch its host off and add --force");
+            }
             orphan(state, node, changes);
             changes.delete(node);
             state.cluster().ifPresent(cluster -> changes.update(refusing(cluster, node)));
