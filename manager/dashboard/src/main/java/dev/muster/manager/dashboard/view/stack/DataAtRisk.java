@@ -11,7 +11,6 @@ import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.volume.VolumeCopies;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
-import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -97,12 +96,8 @@ public record DataAtRisk(
         Volume volume = record(state, status, records);
         var newest = NewestCopy.of(state, volume);
         boolean target = StorageHealth.hasTarget(state);
-        boolean lost = VolumeRecords.hasHome(volume) && NodeEligibility.unreachable(state.node(volume.getHome()));
-        // Nothing is written while the node is down.
-        Instant end = state.node(volume.getHome())
-                .filter(_ -> lost)
-                .map(home -> Timestamps.instant(home.getStatus().getSince()))
-                .orElse(model.now());
+        // A host whose node is down may still take writes.
+        Instant end = model.now();
         boolean scheduled = !volume.getPolicy().getSchedule().isEmpty();
         boolean standby = volume.getPolicy().hasStandby();
         boolean late = volume.hasBackupFailure() || VolumePolicies.overdue(volume, model.now());
