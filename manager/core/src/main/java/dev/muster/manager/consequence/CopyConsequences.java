@@ -125,7 +125,8 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
         }
         var now = FailoverLabel.maxLoss(change.after().getSpec());
         if (now.isEmpty()) {
-            return Optional.of(" no longer fails over, and its task is not frozen when its host is cut off");
+            return Optional.of(
+                    " no longer fails over: if its node is down, its task waits for its volume or is replaced like any other");
         }
         return now.filter(limit -> limit.compareTo(old.get()) > 0)
                 .map(limit -> " may lose " + DurationText.exact(limit) + " of writes in a failover, instead of "

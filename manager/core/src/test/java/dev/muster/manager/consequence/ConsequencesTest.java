@@ -55,7 +55,7 @@ class ConsequencesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            5m | "" | ! db no longer fails over, and its task is not frozen when its host is cut off
+            5m | "" | ! db no longer fails over: if its node is down, its task waits for its volume or is replaced like any other
             5m | 1h | ! db may lose 60 min of writes in a failover, instead of 5 min
             5m | 1m | ""
             "" | 5m | ""

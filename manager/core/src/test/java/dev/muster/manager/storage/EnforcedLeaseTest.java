@@ -3,8 +3,11 @@ package dev.muster.manager.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.GuardReport;
+import dev.muster.api.Mount;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.simulation.Specs;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,27 @@ class EnforcedLeaseTest {
         nodes.simulation.update("db", spec -> Specs.labelled(spec, FailoverLabel.LABEL.key(), "10m"));
         nodes.run(5);
         assertThat(task()).matches(Leases::isEnforced).extracting(Task::getId).isEqualTo(guarded.getId());
+    }
+
+    @Test
+    void aLeaseIsStillEndedFirstIfTheLabelGoesWhileTheNodeIsDown() {
+        var spec = FailoverCluster.shared("db");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.BIND)
+                .setSource("/srv")
+                .setTarget("/srv");
+        var old = nodes.deploy(spec);
+        nodes.lose(old.getNodeId(), true);
+        nodes.run(2);
+        nodes.simulation.update("db", FailoverCluster::unlabelled);
+        nodes.run(20);
+        assertThat(nodes.current(old)).matches(Fences::isPending).matches(Leases::isEnforced);
+        assertThat(task().getNodeId()).isEmpty();
+
+        nodes.run(20);
+        assertThat(task()).matches(TaskStates::runs);
     }
 
     @Test

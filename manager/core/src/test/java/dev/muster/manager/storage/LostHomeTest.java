@@ -16,6 +16,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -106,6 +107,7 @@ class LostHomeTest {
         nodes.lose(old.getNodeId(), false);
         nodes.run(120);
         assertThat(task()).matches(Fences::isPending).matches(TaskStates::active);
+        assertThat(obstacle()).contains("to confirm the end of the task's lease");
         assertNoSuccessorRuns(old);
 
         nodes.slow.clear();
@@ -178,8 +180,10 @@ class LostHomeTest {
     @Test
     void aCancelledFailoverIsNotRepeated() {
         var old = deploy(true);
-        nodes.lose(old.getNodeId(), false);
-        nodes.run(20);
+        nodes.lose(old.getNodeId(), true);
+        nodes.run(190);
+        var promotion = PromoteVolumeRequest.newBuilder().setName("db_data").build();
+        assertThatThrownBy(() -> nodes.cluster.calls.promote(promotion)).hasMessageContaining("busy with the failover");
         nodes.cluster.calls.cancel(CancelStorageOperationRequest.newBuilder()
                 .setId(nodes.cluster.volume("db_data").getHeldBy())
                 .build());

@@ -216,6 +216,9 @@ final class NewOperations {
      */
     void beginReplacement(
             StorageOperation.Builder operation, List<Volume> volumes, boolean force, Predicate<Volume> chosen) {
+        Operations.active(state).stream()
+                .filter(StorageOperation::hasMaxLoss)
+                .forEach(failover -> volumes.forEach(volume -> requireUntouched(volume, failover)));
         requireStoppable(
                 volumes.getFirst(),
                 VolumeRecords.users(state, StorageOperations.names(operation.build()), operation.getFrom()),

@@ -109,7 +109,10 @@ public final class Fences {
         return task.hasFence() && task.getFence().getState() == TaskFence.State.PENDING && !TaskStates.ended(task);
     }
 
-    /** Whether the task needs a fence that no command sets: it is the only writer of a volume, and its slot may start empty. */
+    /**
+     * Whether the task needs a fence that no command sets: it is the only writer of a volume, and its slot may start empty.
+     * Or it has lost the label for failovers while its node was down, and still has its lease.
+     */
     public static boolean isDue(ClusterState state, Task task) {
         if (task.getDesiredState() != TaskState.TASK_SHUTDOWN
                 || Leases.protects(state, task)
@@ -117,14 +120,14 @@ public final class Fences {
                 || TaskStates.extra(task)
                 || !NodeEligibility.isDown(state.node(task.getNodeId()))
                 || !canFence(state, task)
-                || !VolumeHolder.holdsAny(state, task)) {
+                || !(VolumeHolder.holdsAny(state, task) || Leases.canEnd(state, task))) {
             return false;
         }
         var service = state.service(task.getServiceId()).orElseThrow();
         var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
         var awaited = HomeVolumes.exclusive(service.getSpec(), current, task.getSlot());
         return !service.hasStopped()
-                && HomeVolumes.hasLocal(current.getTask())
+                && (HomeVolumes.hasLocal(current.getTask()) || Leases.canEnd(state, task))
                 && VolumeRecords.names(state.revision(task), task.getSlot()).noneMatch(awaited::contains);
     }
 

@@ -69,7 +69,12 @@ public final class Leases {
 
     /** Whether the witnesses have confirmed the task's present fence, so that it is frozen or dead. */
     public static boolean hasEnded(ClusterState state, Task task) {
-        return awaited(task, witness -> hasConfirmed(state, task, witness)).isEmpty() && isEnforced(task);
+        return isEnforced(task) && unconfirmed(state, task).isEmpty();
+    }
+
+    /** The ids of the witnesses for which the task's fence waits. */
+    public static List<String> unconfirmed(ClusterState state, Task task) {
+        return awaited(task, witness -> hasConfirmed(state, task, witness));
     }
 
     /** Whether a fence would end the lease. */

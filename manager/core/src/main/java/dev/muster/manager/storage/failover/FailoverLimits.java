@@ -11,10 +11,12 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,6 +33,7 @@ record FailoverLimits(ClusterState state, Instant now) {
     private static final Duration RUNNING_HOST = Duration.ofMinutes(3);
 
     private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration STALLED = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(20);
 
     /** When the wait for a home that is down ends. */
@@ -61,6 +64,25 @@ record FailoverLimits(ClusterState state, Instant now) {
                         + ", and does so at most once an hour");
     }
 
+    /** What the task's fence waits for, if that takes far longer than it should. */
+    Optional<String> stalled(Task task) {
+        if (!task.hasFence()
+                || Timestamps.instant(task.getFence().getSince()).plus(STALLED).isAfter(now)) {
+            return Optional.empty();
+        }
+        if (!Fences.isPending(task)) {
+            return Optional.of("its cluster volume is not detached from " + NodeName.of(state, task.getNodeId())
+                            + " yet: see `muster volume ls --cluster`")
+                    .filter(_ -> Leases.blocksSlot(state, task));
+        }
+        var names = Leases.unconfirmed(state, task).stream()
+                .map(id -> NodeName.of(state, id))
+                .toList();
+        return Optional.of("it waits for " + Words.few(names)
+                        + " to confirm the end of the task's lease: see the daemon's log there")
+                .filter(_ -> !names.isEmpty());
+    }
+
     /** If much fails at once, the cause is probably not the hosts. */
     Optional<String> widerFailure(String home) {
         long down = state.nodes().values().stream()
@@ -78,7 +100,9 @@ record FailoverLimits(ClusterState state, Instant now) {
                                         && !NodeEligibility.unreachable(state.node(one.getTo())))
                                 .map(StorageOperation::getFrom),
                         state.taskQueries().fencedTasks().stream()
-                                .filter(task -> task.getFence().getAutomatic() && Fences.isPending(task))
+                                .filter(task -> task.getFence().getAutomatic()
+                                        && Fences.isPending(task)
+                                        && stalled(task).isEmpty())
                                 .map(Task::getNodeId))
                 .filter(other -> !other.equals(home) && NodeEligibility.isDown(state.node(home)))
                 .findFirst()

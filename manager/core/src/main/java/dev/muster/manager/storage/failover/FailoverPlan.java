@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param dataAt the time of the oldest standby copy
  * @param obstacle a clause: why it does not fail over, or would not if its host were lost now
  * @param beginsAt present if the home is down and the failover has not begun; it needs no obstacle then
- * @param underWay whether it has begun, and has not switched yet
+ * @param underWay whether it has begun, and has not switched yet; an obstacle then says why it is slow
  */
 public record FailoverPlan(
         Service service,

@@ -180,7 +180,11 @@ public final class Failovers {
                 writers,
                 Optional.empty(),
                 maxLoss(service),
-                obstacle.filter(_ -> !underWay),
+                underWay
+                        ? writers.stream()
+                                .flatMap(writer -> limits.stalled(writer).stream())
+                                .findFirst()
+                        : obstacle,
                 beginsAt,
                 underWay);
     }
@@ -240,7 +244,11 @@ public final class Failovers {
                 writers,
                 dataAt,
                 maxLoss,
-                obstacle.filter(_ -> !underWay),
+                underWay
+                        ? writers.stream()
+                                .flatMap(writer -> limits.stalled(writer).stream())
+                                .findFirst()
+                        : obstacle,
                 beginsAt,
                 underWay);
     }

@@ -11,6 +11,7 @@ import dev.muster.api.WitnessList;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -58,7 +59,10 @@ final class LeaseReconciler implements ControlLoop {
             }
             var node = state.node(task.getNodeId());
             var next = task.toBuilder();
-            if (NodeEligibility.unreachable(node) && TaskStates.stopRequested(task) && !Leases.protects(state, task)) {
+            if (NodeEligibility.unreachable(node)
+                    && TaskStates.stopRequested(task)
+                    && !Leases.protects(state, task)
+                    && !Fences.isDue(state, task)) {
                 // It was given up without the label. If that returns, the next tasks must not wait for this one.
                 next.clearLease();
             } else if (!NodeEligibility.unreachable(node)) {
