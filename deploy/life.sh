@@ -3,10 +3,10 @@
 # crashes, updates, rollbacks, drains, restarts of daemons, power cuts. After an event, the containers must reach their
 # neighbours, ports, data and secrets, and what Muster says must be true. At the end nothing may be left. A database
 # under numbered writes is renamed, moved, restored and promoted meanwhile, and meets old, missing and read-only disks.
-# It may lose only what a command has said.
+# It fails over when its host loses power or is isolated, and only then. It may lose only what a command or a failover has said.
 #   life.sh [--seed N] [--events N] [--ledger] [--no-build]
 #   --seed N     default: random. The same seed gives the same events, but not the same timing
-#   --events N   default: 50. An event takes about 15 seconds
+#   --events N   default: 50. An event takes about 15 seconds, and one of the database about 30
 #   --ledger     only the database and its events, which are quicker to check
 #   --no-build   use the classes of the last build
 # Prints "right: seed N", or the ends of the daemons' logs, "WRONG: seed N" with the broken promise and the events, and

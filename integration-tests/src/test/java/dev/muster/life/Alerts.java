@@ -33,6 +33,11 @@ final class Alerts {
         boolean isLoss() {
             return text.matches(".*Volume \\S+ (is no longer backed up|no longer has a standby copy).*");
         }
+
+        /** A past failover is never resolved, and an obstacle is not if its service is removed. */
+        boolean isOfFailover() {
+            return text.matches("\\d+ [^.]*Service \\S+ (failed|would not fail|does not fail) over.*");
+        }
     }
 
     private final Life life;
@@ -65,6 +70,12 @@ final class Alerts {
     /** The messages about lost protection. */
     List<String> losses() {
         return allMessages().stream().filter(Message::isLoss).map(Message::text).toList();
+    }
+
+    void awaitMessage(String text) {
+        life.await(() -> assertThat(outside.notifications(text))
+                .as("the messages with '%s'", text)
+                .isNotEmpty());
     }
 
     /** Those that have to be resolved. */
@@ -158,7 +169,7 @@ final class Alerts {
                 .containsExactly(failing.size(), problems.size() - failing.size());
         var open = String.join("\n", open(messages()).values());
         for (var problem : failing) {
-            if (problem.path("LostNode").asText().isEmpty()) {
+            if (problem.path("LostNode").asText().isEmpty() && !Failovers.isRefusal(problem)) {
                 assertThat(open).as("the messages that are not resolved").contains(name(problem));
             }
         }
@@ -168,7 +179,11 @@ final class Alerts {
     private static Map<String, String> open(List<Message> messages) {
         var open = new HashMap<String, String>();
         for (var message : messages) {
-            var _ = message.resolves() ? open.remove(message.subject()) : open.put(message.subject(), message.text());
+            if (message.resolves()) {
+                open.remove(message.subject());
+            } else if (!message.isOfFailover()) {
+                open.put(message.subject(), message.text());
+            }
         }
         return open;
     }

@@ -36,7 +36,9 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
             awaitStandbyCopy();
         }
         int starts = life.ledger.starts();
-        reboot(home, life.disks::revert);
+        if (failsOverDuringReboot(home, life.disks::revert)) {
+            return;
+        }
         var advice = adviceWhileStopped("has outdated data on node-" + home, starts);
         assertThat(advice.getFirst()).startsWith(RIGHT_DISK);
         useCopy(advice.get(1), newer);
@@ -45,9 +47,10 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
     void homeHasNoDisk() {
         int home = life.ledger.home();
         int starts = life.ledger.starts();
-        reboot(home, life.disks::detach);
-        assertThat(adviceWhileStopped("is missing on node-" + home, starts).getFirst())
-                .startsWith("Mount the disk with its data on node-" + home);
+        if (!failsOverDuringReboot(home, life.disks::detach)) {
+            assertThat(adviceWhileStopped("is missing on node-" + home, starts).getFirst())
+                    .startsWith("Mount the disk with its data on node-" + home);
+        }
         life.disks.mount(home);
     }
 
@@ -90,7 +93,9 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
         life.disks.snapshot(standby);
         awaitStandbyCopy();
         int starts = life.ledger.starts();
-        reboot(home, life.disks::revert);
+        if (failsOverDuringReboot(home, life.disks::revert)) {
+            return;
+        }
         reboot(standby, life.disks::revert);
         var advice = adviceWhileStopped("has outdated data on node-" + home, starts).stream()
                 .dropWhile(way ->
@@ -109,6 +114,13 @@ record DiskEvents(Life life, RandomGenerator random, Runnable meanwhile) {
     private Optional<Instant> follow(String advice) {
         assertThat(advice).contains(COMMAND);
         return life.ledgerEvents.operate(advice.substring(advice.indexOf(COMMAND) + COMMAND.length()), false);
+    }
+
+    /** On a busy machine, a reboot can take so long that the database rightly goes on elsewhere. */
+    private boolean failsOverDuringReboot(int home, IntConsumer whileOff) {
+        int before = life.failovers.count();
+        reboot(home, whileOff);
+        return life.failovers.awaitOutcome() > before;
     }
 
     private void reboot(int host, IntConsumer whileOff) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -23,12 +24,14 @@ import java.util.stream.Stream;
 /**
  * A stack with PostgreSQL under numbered writes, with backups and a standby copy, and writers that have a migration and
  * canaries. A write's number is its time in microseconds, and is noted outside the cluster once it is acknowledged. The
- * promise: the database has each of them unless a command has said otherwise, and never has two tasks. Not thread-safe.
+ * promise: the database has each of them unless a command or one of its {@link Failovers} has said otherwise, and never
+ * has two tasks. Not thread-safe.
  */
 final class Ledger {
     static final String STACK = "books";
     static final String VOLUME = "books_data";
     static final String WRITER = "books_writer";
+    static final Duration MAX_LOSS = Duration.ofMinutes(5);
     static final List<String> POLICIES = List.of(
             "muster.backup: '@yearly', muster.standby: 10s",
             "muster.backup: '* * * * *', muster.standby: 15s",
@@ -44,7 +47,7 @@ final class Ledger {
             environment: {POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_INITDB_ARGS: --wal-segsize=1}
             volumes: [data:/var/lib/postgresql, *out]
             networks: {default: {aliases: [db]}}
-            deploy: {restart_policy: {delay: 1s}}
+            deploy: {labels: {muster.failover: $MAX_LOSS}, restart_policy: {delay: 1s}}
           writer:
             image: postgres:15-alpine
             entrypoint: [sh]
@@ -58,12 +61,20 @@ final class Ledger {
           data: {labels: {$POLICY}}
         """;
 
-    /** Keeps the volume for two seconds after the database has ended, as one that takes time to stop would. */
+    /**
+     * Keeps the volume for two seconds after the database has ended, as one that takes time to stop would. It has a
+     * client of its own, which also writes while the host is isolated.
+     */
     private static final String DATABASE = """
         owner=/var/lib/postgresql/owner
         hostname >>/out/starts
         hostname >$owner || exit
-        check() { [ "$(cat $owner)" = "$(hostname)" ] || echo "$(cat $owner) has started beside $(hostname)" >>/out/overlaps; }
+        check() {
+            for last in $(cat $owner) $(tail -n 1 /out/starts); do
+                [ $last = $(hostname) ] || echo "$last has started beside $(hostname)" >>/out/overlaps
+            done
+        }
+        sh /out/write.sh /var/run/postgresql acknowledged-at-home 2>/dev/null &
         docker-entrypoint.sh postgres &
         trap "stopping=yes" INT TERM
         while kill -0 $! 2>/dev/null; do
@@ -77,7 +88,7 @@ final class Ledger {
 
     /** Without keepalives, a query that a host has received before its power loss would be awaited for hours. */
     private static final String PSQL =
-            "psql -qAt -v ON_ERROR_STOP=1 'host=db user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'";
+            "psql -qAt -v ON_ERROR_STOP=1 -h ${1:-db} 'user=postgres connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'";
 
     /** Drops the template databases, so that copies are smaller. */
     private static final String MIGRATE = """
@@ -86,10 +97,11 @@ final class Ledger {
             -c 'create table if not exists writes (n bigint primary key)'; do sleep 1; done
         """;
 
+    /** Its optional arguments are the database's host, and the file for the acknowledged writes. */
     private static final String WRITE = """
         while :; do
             while echo 'insert into writes values (extract(epoch from clock_timestamp()) * 1000000) returning n;'; do sleep 0.2; done |
-                $PSQL >>/out/acknowledged
+                $PSQL >>/out/${2:-acknowledged}
             sleep 1
         done
         """;
@@ -101,8 +113,12 @@ final class Ledger {
     /** The acknowledged writes whose loss a command has announced. */
     private final Set<Long> excused = new HashSet<>();
 
+    /** Those that were missing, in an interval that a failover has announced. */
+    private final Set<Long> lostInFailovers = new HashSet<>();
+
     int name;
     int version;
+    Duration maxLoss = MAX_LOSS;
     String policy = POLICIES.getFirst();
 
     Ledger(Life life, BackupServer server) {
@@ -123,6 +139,8 @@ final class Ledger {
                             WRITE,
                             "acknowledged",
                             "",
+                            "acknowledged-at-home",
+                            "",
                             "overlaps",
                             "")
                     .entrySet()) {
@@ -140,8 +158,16 @@ final class Ledger {
         var file = FILE.replace("$OUT", "" + out)
                 .replace("$NAME", "db" + name)
                 .replace("$VERSION", "" + version)
+                .replace("$MAX_LOSS", maxLoss.toSeconds() + "s")
                 .replace("$POLICY", policy);
         return life.type("muster stack deploy -d " + options + " -c - " + STACK + " <<'END'\n" + file + "END");
+    }
+
+    void allowLoss(Duration loss) {
+        if (!loss.equals(maxLoss)) {
+            maxLoss = loss;
+            deploy("").ok();
+        }
     }
 
     String service() {
@@ -184,12 +210,26 @@ final class Ledger {
 
     /** A command has said that the writes from that time until now are lost. */
     void excuse(Instant since) {
-        long first = ChronoUnit.MICROS.between(Instant.EPOCH, since);
-        acknowledged().stream().filter(write -> write >= first).forEach(excused::add);
+        allAcknowledged().stream().filter(write -> !time(write).isBefore(since)).forEach(excused::add);
     }
 
+    private static Instant time(long write) {
+        return Instant.EPOCH.plus(write, ChronoUnit.MICROS);
+    }
+
+    /** The writes that came over the network. */
     List<Long> acknowledged() {
-        return read("acknowledged").stream()
+        return writes("acknowledged");
+    }
+
+    private Set<Long> allAcknowledged() {
+        var all = new TreeSet<>(acknowledged());
+        all.addAll(writes("acknowledged-at-home"));
+        return all;
+    }
+
+    private List<Long> writes(String file) {
+        return read(file).stream()
                 .filter(line -> line.matches("[0-9]{16}"))
                 .map(Long::valueOf)
                 .toList();
@@ -213,10 +253,14 @@ final class Ledger {
     /** Passes once the database takes writes. A loss cannot heal, so it ends the life at once. */
     void check(Reported reported) {
         require(read("overlaps").isEmpty(), "two tasks have used the database: " + read("overlaps"));
+        life.freezes.check();
         if (!canRun()) {
+            if (home() == life.model.off) {
+                life.failovers.checkRefusal("");
+            }
             return;
         }
-        var promised = new TreeSet<>(acknowledged());
+        var promised = allAcknowledged();
         promised.removeAll(excused);
         var task = task(reported).orElseThrow(() -> new AssertionError("the database has no running task"));
         var rows = life.cluster
@@ -225,16 +269,28 @@ final class Ledger {
                         "docker exec " + Reported.container(task) + " psql -qAt -U postgres -c 'select n from writes'")
                 .lines();
         rows.stream().filter(row -> !row.isEmpty()).map(Long::valueOf).forEach(promised::remove);
-        require(
-                promised.isEmpty(),
-                promised.size() + " acknowledged writes are lost, from "
-                        + promised.stream().findFirst().map(write -> Instant.EPOCH.plus(write, ChronoUnit.MICROS)));
-        assertThat(Instant.EPOCH.plus(acknowledged().stream().reduce(0L, Math::max), ChronoUnit.MICROS))
+        promised.removeAll(lostInFailovers);
+        if (!promised.isEmpty()) {
+            life.failovers.read();
+            promised.stream()
+                    .filter(write -> life.failovers.excuse(time(write)))
+                    .forEach(lostInFailovers::add);
+            promised.removeAll(lostInFailovers);
+        }
+        var lost = promised.stream().map(Ledger::time).toList();
+        if (!lost.isEmpty()) {
+            throw new IllegalStateException(
+                    lost.size() + " acknowledged writes are lost, from " + lost.getFirst() + " to " + lost.getLast());
+        }
+        assertThat(writes("acknowledged-at-home"))
+                .as("the writes of the database's own client")
+                .isNotEmpty();
+        assertThat(time(acknowledged().stream().reduce(0L, Math::max)))
                 .as("the last acknowledged write")
                 .isAfter(InstantSource.system().instant().minusSeconds(2));
     }
 
-    private static void require(boolean holds, String otherwise) {
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new IllegalStateException(otherwise);
         }
@@ -262,6 +318,7 @@ final class Ledger {
     }
 
     String counts() {
-        return acknowledged().size() + " acknowledged writes, of which commands have given up " + excused.size();
+        return "%d acknowledged writes, of which commands have given up %d, and %d failovers have lost %d"
+                .formatted(allAcknowledged().size(), excused.size(), life.failovers.count(), lostInFailovers.size());
     }
 }

@@ -41,8 +41,15 @@ final class LedgerEvents {
         HOME_HAS_NO_DISK,
         HOME_TURNS_READ_ONLY,
         STANDBY_HAS_WRONG_DISK,
-        BOTH_HAVE_OLDER_DISKS
+        BOTH_HAVE_OLDER_DISKS,
+        HOME_LOSES_POWER,
+        HOME_IS_ISOLATED,
+        HOME_IS_ISOLATED_WITHOUT_DAEMON
     }
+
+    /** Each third of a round has one of them. */
+    private static final List<Kind> FAILOVERS =
+            List.of(Kind.HOME_LOSES_POWER, Kind.HOME_IS_ISOLATED, Kind.HOME_IS_ISOLATED_WITHOUT_DAEMON);
 
     private enum Disturbance {
         RENAME,
@@ -85,8 +92,7 @@ final class LedgerEvents {
     void next() {
         random = seeds.split();
         if (round.isEmpty()) {
-            round.addAll(List.of(Kind.values()));
-            Collections.shuffle(round, seeds);
+            shuffle();
         }
         var kind = round.removeLast();
         disturbed = random.nextBoolean();
@@ -110,6 +116,7 @@ final class LedgerEvents {
             case HOME_TURNS_READ_ONLY -> disks.homeTurnsReadOnly();
             case STANDBY_HAS_WRONG_DISK -> disks.standbyHasWrongDisk();
             case BOTH_HAVE_OLDER_DISKS -> disks.bothHaveOlderDisks();
+            case HOME_LOSES_POWER, HOME_IS_ISOLATED, HOME_IS_ISOLATED_WITHOUT_DAEMON -> failOver(kind);
         }
         disturbOnce(kind);
         settle();
@@ -119,6 +126,17 @@ final class LedgerEvents {
             assertThat(ledger.task().path("ID").asText())
                     .as("the database's task after " + kind)
                     .isEqualTo(task);
+        }
+    }
+
+    private void shuffle() {
+        round.addAll(EnumSet.complementOf(EnumSet.copyOf(FAILOVERS)));
+        Collections.shuffle(round, seeds);
+        var failovers = new ArrayList<>(FAILOVERS);
+        Collections.shuffle(failovers, seeds);
+        int third = Kind.values().length / failovers.size();
+        for (int i = 0; i < failovers.size(); i++) {
+            round.add(i * third + seeds.nextInt(third), failovers.get(i));
         }
     }
 
@@ -212,12 +230,14 @@ final class LedgerEvents {
     }
 
     private void rename() {
+        life.failovers.beforeRemoval();
         ledger.name++;
         assertThat(ledger.deploy("").err()).as("a rename without --prune").contains("under a new name");
         ledger.deploy("--prune").ok();
     }
 
-    private void deployAnew() {
+    void deployAnew() {
+        life.failovers.beforeRemoval();
         life.type("muster stack rm " + Ledger.STACK).ok();
         ledger.deploy("").ok();
     }
@@ -240,16 +260,31 @@ final class LedgerEvents {
         operate("restore " + Ledger.VOLUME);
     }
 
-    /** Either command must bring back recent data, whichever copy is the newest. */
+    private void failOver(Kind kind) {
+        var events = new FailoverEvents(life, random);
+        int home = events.prepare();
+        if (kind == Kind.HOME_LOSES_POWER) {
+            takeAway("poweroff", home);
+        } else {
+            events.isolate(home, kind == Kind.HOME_IS_ISOLATED);
+        }
+        events.awaitFailover(() -> disturbOnce(kind));
+    }
+
+    /** The database may not fail over. Either command must bring back recent data, whichever copy is the newest. */
     private void loseHome() {
         life.await(() -> assertThat(ledger.standby()).contains("second"));
-        if (!disturbed && random.nextBoolean()) {
+        var reason = new FailoverEvents(life, random).prevent();
+        boolean moves = !disturbed && random.nextBoolean();
+        if (moves) {
             // What the move leaves behind may still be the newest copy.
             operate("move " + Ledger.VOLUME + " node-" + otherHost());
         }
         var cutAt = InstantSource.system().instant();
         takeAway("poweroff", ledger.home());
         var advice = awaitAdvice();
+        // After a move, the new task may have no lease yet.
+        life.await(() -> life.failovers.checkRefusal(moves ? "" : reason));
         var lostSince = operate(
                 advice.contains("volume promote") && random.nextBoolean()
                         ? "promote " + Ledger.VOLUME
@@ -257,6 +292,7 @@ final class LedgerEvents {
         assertThat(lostSince)
                 .as("the time of the data that came back")
                 .hasValueSatisfying(time -> assertThat(time).isAfter(cutAt.minus(MAX_STANDBY_AGE)));
+        ledger.allowLoss(Ledger.MAX_LOSS);
     }
 
     /** Waits until the managers count the home as down. */
@@ -322,6 +358,7 @@ final class LedgerEvents {
 
     void bringBack() {
         if (life.model.off != Model.NO_HOST) {
+            life.cluster.heal();
             life.host("start", life.model.off);
             life.model.off = Model.NO_HOST;
             life.await(() -> assertThat(life.reported().nodes().findValuesAsText("State"))

@@ -53,6 +53,8 @@ final class Life {
     final Routes routes = new Routes(this);
     final FloatingIp floating = new FloatingIp(this);
     final Releases releases = new Releases(this);
+    final Failovers failovers = new Failovers(this);
+    final Freezes freezes;
     final Ledger ledger;
     final LedgerEvents ledgerEvents;
     final Alerts alerts;
@@ -70,6 +72,7 @@ final class Life {
     Life(TestCluster cluster, long seed, LongSupplier nanos, Consumer<String> progress) {
         this.cluster = cluster;
         this.seed = seed;
+        this.freezes = new Freezes(cluster);
         this.backups = new BackupServer(cluster);
         this.servers = new Outside(cluster);
         this.alerts = new Alerts(this, servers);
@@ -109,6 +112,7 @@ final class Life {
     /** A life of the ledger alone. */
     void runLedger(int count) {
         live(" --ledger", count, () -> {
+            alerts.turnOn();
             ledger.create();
             ledgerEvents.settle();
             // The first standby copy may be older than the table.
@@ -125,7 +129,9 @@ final class Life {
         String origin = "seed %1$d (deploy/life.sh%3$s --seed %1$d --events %2$d)".formatted(seed, count, options);
         progress.accept(origin);
         try (backups;
-                servers) {
+                servers;
+                freezes) {
+            freezes.start();
             disks.create();
             events.run();
             progress.accept("the ledger: " + ledger.counts());
@@ -179,6 +185,9 @@ final class Life {
     void host(String verb, int host) {
         note("    cluster.sh " + verb + " " + host);
         alerts.disturbed();
+        if (verb.equals("poweroff")) {
+            failovers.hostIsLost(host);
+        }
         cluster.host(verb, host);
     }
 
@@ -201,6 +210,11 @@ final class Life {
     List<Container> settle() {
         var containers = new ArrayList<Container>();
         settleLedger();
+        // Otherwise, the warning that the database would not fail over again stays for an hour.
+        if (model.allHostsActive() && failovers.hasFailedOverWithin(Failovers.PAUSE)) {
+            ledgerEvents.deployAnew();
+            settleLedger();
+        }
         ledger.payOwedBackup();
         awaitPromises(
                 this::resumes, reported -> containers.addAll(check(reported).containers()));
@@ -211,6 +225,7 @@ final class Life {
 
     void settleLedger() {
         awaitPromises(reported -> ledger.resume(reported).stream().toList(), ledger::check);
+        failovers.settle();
         checkLogs();
     }
 

@@ -32,6 +32,10 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
                 .orElseThrow(() -> new AssertionError("there is no service " + service));
     }
 
+    String serviceId(String service) {
+        return service(service).path("ID").asText();
+    }
+
     /** Empty if the service was never updated. */
     String updateState(Service service) {
         return updateState(service.toString());
