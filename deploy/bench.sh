@@ -50,6 +50,10 @@
 #       the start of a container in a bridge network and the throughput there, in turns with another engine
 #   bench.sh volumes [--rounds N] [--size MB]
 #       the pause of a move and of a backup, and their speed in turns with rsync over ssh and with restic. 2,000 MB need 12 GB in /tmp
+#   bench.sh failover [--rounds N] [--cuts N] [--pauses N] [--minutes N] [--load SECONDS]
+#       services with muster.failover: the time from a power cut to PostgreSQL's next commit, also if the host led (5 times each);
+#       the writes of replaced tasks after their hosts were cut off (5 times) or paused (5 times); the freezes without daemons
+#       (10 minutes) and under full load (600 s), and what a guard costs. 0 leaves a part out
 #   bench.sh zero-loss [--dir DIR]
 #       100,000 requests to a service without a health check, while it is updated, scaled and drained and the leader dies; then new
 #       connections while a host loses its power
@@ -155,8 +159,8 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 [ $# -gt 0 ] || usage
 name=$1
 shift
-against=() rounds=5 writes=2 kills=7 cuts=5 pauses=5 stops=3 load=20 state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
-warm=false release='' size=2000
+against=() rounds=5 writes=2 kills=7 cuts=5 pauses=5 stops=3 load='' state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
+warm=false release='' size=2000 minutes=10
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
@@ -166,6 +170,7 @@ while [ $# -gt 0 ]; do
     --pauses) number --pauses "${2:-}"; pauses=$2; shift ;;
     --cuts) number --cuts "${2:-}"; cuts=$2; shift ;;
     --load) number --load "${2:-}"; load=$2; shift ;;
+    --minutes) number --minutes "${2:-}"; minutes=$2; shift ;;
     --kills) kills=${2:?--kills needs a number}; shift ;;
     --state) state=${2:?--state needs a number of MiB}; shift ;;
     --size) number --size "${2:-}"; size=$2; shift ;;
@@ -189,7 +194,8 @@ start)
 net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge | encrypted) shape=(--managers 1 --workers 0) ;;
 zero-loss | addresses) shape=(--managers 3 --workers 1) ;;
-pull | raft) shape=(--managers 3 --workers 0 --no-images) ;;
+failover) shape=(--managers 3 --workers 2) load=${load:-600} ;;
+pull | raft) shape=(--managers 3 --workers 0 --no-images) load=${load:-20} ;;
 exec | logs | volumes) shape=(--managers 1 --workers 1) ;;
 migrate) shape=(--managers 1 --workers 1 --docker) ;;
 api)
@@ -218,7 +224,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, routes, addresses, releases, encrypted, migrate, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, failover, zero-loss, routes, addresses, releases, encrypted, migrate, soak" ;;
 esac
 need_root
 prepare
