@@ -47,7 +47,7 @@ lint_java() {
 lint_scripts() {
     local file
     for file in "$deploy"/*.sh "$deploy"/lib/{.,test}/*.sh "$deploy"/dist/*.sh "$deploy"/dist/debian/* "$deploy"/bin/* "$deploy"/examples/*/*.sh "$tree"/.ci/run \
-        "$tree"/worker/src/main/resources/dev/muster/worker/address/*.sh \
+        "$tree"/worker/src/main/resources/dev/muster/worker/*/*.sh \
         "$tree"/integration-tests/{*images/build.sh,src/test/resources/*/*.sh,images/*/rootfs/{*.sh,usr/local/bin/*}}; do
         if [ -f "$file" ] && head -1 "$file" | grep -qE 'sh$|shell=(ba)?sh'; then check shellcheck -x -S warning "$file"; fi
     done

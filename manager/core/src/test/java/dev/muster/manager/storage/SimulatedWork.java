@@ -67,7 +67,7 @@ final class SimulatedWork {
                 case ADOPT ->
                     volumes.forEach(one ->
                             report.putVersions(one.getName(), advance(host, one).version()));
-                case SEND, PRUNE, KIND_NOT_SET -> {}
+                case SEND, PRUNE, STANDBY, KIND_NOT_SET -> {}
             }
         } catch (Failure failure) {
             if (work.hasRetire()) {
