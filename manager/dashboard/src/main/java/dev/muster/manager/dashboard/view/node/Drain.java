@@ -126,13 +126,13 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                     there,
                     "stays down until " + Nodes.name(leaving) + " is back: its volume " + volume.get() + " is there");
         }
-        if (!Failover.restarts(service)) {
+        if (!RoomElsewhere.restarts(service)) {
             return new Effect(Mark.BAD, name, there, "stops: its restart policy is none");
         }
         var ready = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK)
                 .toList();
-        if (!new Failover(new Fit(state), service, ready).hasRoom(leaving.getId(), there)) {
+        if (!new RoomElsewhere(new Fit(state), service, ready).hasRoom(leaving.getId(), there)) {
             return new Effect(Mark.BAD, name, there, "stops: no other active node can run it");
         }
         long all = Counts.of(state, service).getRunning();

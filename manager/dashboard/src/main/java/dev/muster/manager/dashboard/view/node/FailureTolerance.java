@@ -94,7 +94,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
             var nodes = allowed.computeIfAbsent(
                     needs,
                     _ -> ready.stream().filter(Constraints.of(needs)::matches).toList());
-            var found = pinned(state, service, new Failover(fit, service, nodes));
+            var found = pinned(state, service, new RoomElsewhere(fit, service, nodes));
             if (found.isPresent()) {
                 first = found;
             }
@@ -105,8 +105,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
         return first.orElse(new FailureTolerance(otherwise, "", ""));
     }
 
-    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, Failover failover) {
-        List<Node> fitting = failover.firstSuitable();
+    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, RoomElsewhere elsewhere) {
+        List<Node> fitting = elsewhere.firstSuitable();
         String name = service.getSpec().getAnnotations().getName();
         long replicas = Replicas.of(service.getSpec());
         if (fitting.size() == 1 && replicas > 0) {
@@ -116,9 +116,9 @@ public record FailureTolerance(Kind kind, String node, String service) {
             return Optional.empty();
         }
         // Most services: any other node can take all of their tasks.
-        boolean mayMove = Failover.restarts(service)
+        boolean mayMove = RoomElsewhere.restarts(service)
                 && service.getSpec().getTask().getContainer().getMountsCount() == 0;
-        if (mayMove && failover.room(fitting.getFirst()) >= replicas && failover.room(fitting.getLast()) >= replicas) {
+        if (mayMove && elsewhere.room(fitting.getFirst()) >= replicas && elsewhere.room(fitting.getLast()) >= replicas) {
             return Optional.empty();
         }
         Set<String> checked = new HashSet<>();
@@ -130,11 +130,11 @@ public record FailureTolerance(Kind kind, String node, String service) {
             if (Fit.tyingVolume(state, service, task).isPresent()) {
                 return Optional.of(new FailureTolerance(Kind.VOLUME, node, name));
             }
-            if (!Failover.restarts(service)) {
+            if (!RoomElsewhere.restarts(service)) {
                 return Optional.of(new FailureTolerance(Kind.NO_RESTART, node, name));
             }
             if (checked.add(task.getNodeId())
-                    && !failover.hasRoom(
+                    && !elsewhere.hasRoom(
                             task.getNodeId(), state.load(task.getNodeId()).activeOf(service.getId()))) {
                 return Optional.of(new FailureTolerance(Kind.PINNED, node, name));
             }

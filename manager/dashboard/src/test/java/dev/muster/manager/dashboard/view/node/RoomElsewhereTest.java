@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class FailoverTest {
+class RoomElsewhereTest {
     @ParameterizedTest
     @MethodSource("dev.muster.manager.simulation.CrowdedCluster#seeds")
     void aDrainWarnsExactlyIfATaskWillFindNoNode(long seed) {

@@ -13,7 +13,7 @@ import java.util.Map;
  * Whether the tasks of a service could start again elsewhere, if their node failed or was drained. Counts each node's
  * room once, and only as far as needed. One thread.
  */
-final class Failover {
+final class RoomElsewhere {
     private final Fit fit;
     private final Fit.NextTask next;
     private final long replicas;
@@ -22,7 +22,7 @@ final class Failover {
     private long room;
 
     /** @param nodes those that are to be tried */
-    Failover(Fit fit, Service service, List<Node> nodes) {
+    RoomElsewhere(Fit fit, Service service, List<Node> nodes) {
         this.fit = fit;
         this.next = fit.next(service, 0, task -> task.getServiceId().equals(service.getId()));
         this.replicas = Selections.slots(service);
