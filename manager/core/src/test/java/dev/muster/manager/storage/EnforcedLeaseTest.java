@@ -3,7 +3,6 @@ package dev.muster.manager.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.GuardReport;
-import dev.muster.api.Mount;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.label.FailoverLabel;
@@ -13,6 +12,7 @@ import dev.muster.manager.simulation.Specs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a guard is told to freeze a task that gets no answers. */
 class EnforcedLeaseTest {
@@ -47,19 +47,20 @@ class EnforcedLeaseTest {
         assertThat(task()).matches(Leases::isEnforced).extracting(Task::getId).isEqualTo(guarded.getId());
     }
 
-    @Test
-    void aLeaseIsStillEndedFirstIfTheLabelGoesWhileTheNodeIsDown() {
-        var spec = FailoverCluster.shared("db");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.BIND)
-                .setSource("/srv")
-                .setTarget("/srv");
-        var old = nodes.deploy(spec);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaseIsStillEndedFirstIfTheLabelGoesWhileTheNodeIsDown(boolean byRollback) {
+        var old = nodes.deploy(FailoverCluster.shared("db"));
+        nodes.simulation.update("db", FailoverCluster::unlabelled);
+        nodes.simulation.update("db", spec -> Specs.labelled(spec, FailoverLabel.LABEL.key(), "0s"));
+        nodes.run(10);
         nodes.lose(old.getNodeId(), true);
         nodes.run(2);
-        nodes.simulation.update("db", FailoverCluster::unlabelled);
+        if (byRollback) {
+            nodes.simulation.rollBack("db");
+        } else {
+            nodes.simulation.update("db", FailoverCluster::unlabelled);
+        }
         nodes.run(20);
         assertThat(nodes.current(old)).matches(Fences::isPending).matches(Leases::isEnforced);
         assertThat(task().getNodeId()).isEmpty();

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Sets the {@link Fences} of tasks whose slots start empty. */
+/** Sets the {@link Fences} of tasks whose slots start empty, or that have lost the label for failovers. */
 public final class FenceReconciler implements ControlLoop {
     @Override
     public String name() {
@@ -39,9 +39,11 @@ public final class FenceReconciler implements ControlLoop {
                         .flatMap(id -> state.service(id).stream())
                         .anyMatch(service ->
                                 HomeVolumes.hasLocal(service.getSpec().getTask()));
-        return (all ? state.nodes().keySet() : touched.nodes())
+        var withMounts = (all ? state.nodes().keySet() : touched.nodes())
                 .stream()
                         .filter(id -> NodeEligibility.isDown(state.node(id)))
                         .flatMap(id -> state.taskQueries().tasksThatLeft(id).stream());
+        return Stream.concat(withMounts, state.taskQueries().leasedTasks().stream())
+                .distinct();
     }
 }

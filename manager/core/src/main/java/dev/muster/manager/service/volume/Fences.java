@@ -140,7 +140,8 @@ public final class Fences {
                     "waiting for the old task on "
                             + NodeName.of(state, blocker.get().getNodeId()) + " to end or to be frozen"));
         }
-        if (state.revision(task).getTask().getContainer().getMountsCount() == 0) {
+        if (state.revision(task).getTask().getContainer().getMountsCount() == 0
+                && state.taskQueries().leasedTasks().isEmpty()) {
             return Optional.empty();
         }
         for (var old : state.tasksBySlot(task.getServiceId(), task.getSlot())) {
