@@ -41,8 +41,9 @@ record Headline(PageModel model) {
         }
         var summary = ServiceSummaries.unsettled(model.services())
                 .orElse(new Summary(Mark.OK, "All services are healthy.", "", "healthy"));
-        var tolerance =
-                summary.mark() == Mark.OK ? FailureTolerance.of(model.state()).text() : "";
+        var tolerance = summary.mark() == Mark.OK
+                ? FailureTolerance.of(model.state(), model.now()).text()
+                : "";
         return new Summary(
                 summary.mark(),
                 summary.sentence(),

@@ -13,12 +13,16 @@ import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;
+import dev.muster.manager.state.Slot;
+import dev.muster.manager.storage.failover.Failovers;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Whether the cluster can tolerate one more node failure. Pure.
@@ -50,14 +54,14 @@ public record FailureTolerance(Kind kind, String node, String service) {
         ALONE
     }
 
-    public static FailureTolerance of(ClusterState state) {
+    public static FailureTolerance of(ClusterState state, Instant now) {
         List<Node> ready = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK)
                 .toList();
         if (ready.size() < 2) {
             return new FailureTolerance(Kind.ALONE, "", "");
         }
-        FailureTolerance pinned = pinned(state, ready);
+        FailureTolerance pinned = pinned(state, ready, now);
         if (pinned.kind() != Kind.NOTHING) {
             return pinned;
         }
@@ -71,10 +75,14 @@ public record FailureTolerance(Kind kind, String node, String service) {
     }
 
     /** The first service by name that depends on one node. */
-    private static FailureTolerance pinned(ClusterState state, List<Node> ready) {
+    private static FailureTolerance pinned(ClusterState state, List<Node> ready, Instant now) {
         var fit = new Fit(state);
         // Saves each service a walk through all nodes.
         Map<List<String>, List<Node>> allowed = new HashMap<>();
+        Set<Slot> failingOver = Failovers.all(state, now).stream()
+                .filter(plan -> plan.obstacle().isEmpty())
+                .map(plan -> Slot.replica(plan.service().getId(), plan.slot()))
+                .collect(Collectors.toSet());
         Kind otherwise = Kind.NOTHING;
         Optional<FailureTolerance> first = Optional.empty();
         for (Service service : state.services().values()) {
@@ -94,7 +102,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
             var nodes = allowed.computeIfAbsent(
                     needs,
                     _ -> ready.stream().filter(Constraints.of(needs)::matches).toList());
-            var found = pinned(state, service, new RoomElsewhere(fit, service, nodes));
+            var found = pinned(state, service, new RoomElsewhere(fit, service, nodes), failingOver);
             if (found.isPresent()) {
                 first = found;
             }
@@ -105,7 +113,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
         return first.orElse(new FailureTolerance(otherwise, "", ""));
     }
 
-    private static Optional<FailureTolerance> pinned(ClusterState state, Service service, RoomElsewhere elsewhere) {
+    private static Optional<FailureTolerance> pinned(
+            ClusterState state, Service service, RoomElsewhere elsewhere, Set<Slot> failingOver) {
         List<Node> fitting = elsewhere.firstSuitable();
         String name = service.getSpec().getAnnotations().getName();
         long replicas = Replicas.of(service.getSpec());
@@ -118,12 +127,16 @@ public record FailureTolerance(Kind kind, String node, String service) {
         // Most services: any other node can take all of their tasks.
         boolean mayMove = RoomElsewhere.restarts(service)
                 && service.getSpec().getTask().getContainer().getMountsCount() == 0;
-        if (mayMove && elsewhere.room(fitting.getFirst()) >= replicas && elsewhere.room(fitting.getLast()) >= replicas) {
+        if (mayMove
+                && elsewhere.room(fitting.getFirst()) >= replicas
+                && elsewhere.room(fitting.getLast()) >= replicas) {
             return Optional.empty();
         }
         Set<String> checked = new HashSet<>();
         for (Task task : state.tasksByService(service.getId())) {
-            if (!TaskStates.active(task) || task.getNodeId().isEmpty()) {
+            if (!TaskStates.active(task)
+                    || task.getNodeId().isEmpty()
+                    || failingOver.contains(Slot.replica(service.getId(), task.getSlot()))) {
                 continue;
             }
             String node = Nodes.hostname(state, task.getNodeId());

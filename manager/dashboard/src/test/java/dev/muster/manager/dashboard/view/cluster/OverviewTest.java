@@ -99,11 +99,11 @@ class OverviewTest {
     void warnsOfAServiceThatOnlyOneNodeCanRun() {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 2));
-        assertThat(FailureTolerance.of(cluster.state()).kind())
+        assertThat(FailureTolerance.of(cluster.state(), cluster.now()).kind())
                 .isNotIn(FailureTolerance.Kind.PINNED, FailureTolerance.Kind.FULL, FailureTolerance.Kind.ALONE);
         label("node2", "disk", "ssd");
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.disk==ssd"));
-        assertThat(FailureTolerance.of(cluster.state()))
+        assertThat(FailureTolerance.of(cluster.state(), cluster.now()))
                 .isEqualTo(new FailureTolerance(FailureTolerance.Kind.PINNED, "node2", "database"));
     }
 

@@ -31,6 +31,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
+import dev.muster.manager.storage.FailoverCluster;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -265,10 +266,24 @@ class HeadlineTest {
     private FailureTolerance.Kind spareWith(ServiceSpec.Builder spec) {
         cluster.create(spec);
         cluster.run(MINUTE);
-        FailureTolerance.Kind kind = FailureTolerance.of(cluster.state()).kind();
+        FailureTolerance.Kind kind =
+                FailureTolerance.of(cluster.state(), cluster.now()).kind();
         cluster.remove("web");
         cluster.run(MINUTE);
         return kind;
+    }
+
+    @Test
+    void aVolumeTiesOnlyAServiceThatWouldNotFailOver() {
+        var lab = new FailoverCluster(3, 2);
+        lab.deploy(FailoverCluster.local("db"));
+        assertThat(FailureTolerance.of(lab.state(), lab.simulation.now()).kind())
+                .isNotEqualTo(FailureTolerance.Kind.VOLUME);
+
+        lab.simulation.update("db", FailoverCluster::unlabelled);
+
+        assertThat(FailureTolerance.of(lab.state(), lab.simulation.now()).text())
+                .endsWith("db stops: its volume is there.");
     }
 
     @Test
