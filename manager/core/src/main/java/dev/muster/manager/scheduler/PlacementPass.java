@@ -23,15 +23,16 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FailureHistory;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -318,7 +319,8 @@ final class PlacementPass {
                 .toList();
         var remembering =
                 state.taskQueries().tasksWithFailures(group.revision().getId()).values();
-        var failing = remembering.isEmpty() ? Set.<String>of() : FailureHistory.failing(remembering, now);
+        var avoided = new HashSet<>(FailureHistory.failing(remembering, now));
+        state.service(group.serviceId()).ifPresent(service -> avoided.addAll(Leases.unfitHomes(state, service)));
         // The best nodes may stand anywhere in their family if a network fills up, so that only its own nodes pass, or
         // if a family has several branches.
         boolean emptiestAreBest = addresses.enoughFor(tasks, group.networks())
@@ -331,9 +333,9 @@ final class PlacementPass {
                         .toList(),
                 candidate -> passes(filters, candidate, Optional.empty()),
                 candidate -> candidate.activeOf(group.serviceId()) == 0
-                        && !failing.contains(candidate.node().getId()));
+                        && !avoided.contains(candidate.node().getId()));
         var carrying = descriptors.isEmpty() ? List.<Candidate>of() : candidates.carrying(group.serviceId());
-        return new SpreadTree(group.serviceId(), carrying, passing, descriptors, failing);
+        return new SpreadTree(group.serviceId(), carrying, passing, descriptors, avoided);
     }
 
     private void assign(TaskGroup group, Task task, Candidate candidate, Optional<Task> former, String message) {

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * The nodes, sorted into branches by the values of a group's spread descriptors. The next task goes to the branch with
  * the fewest tasks of the service, level by level, and there to the node with the fewest tasks of the service, then
  * with the fewest tasks in total. Every node's tasks count for its branch, also where the node can take no more. Nodes
- * with many recent failures come after all others, whatever their branch. Mutable, for one group.
+ * to avoid come after all others, whatever their branch. Mutable, for one group.
  */
 final class SpreadTree {
     private final String serviceId;
     private final List<String> descriptors;
-    private final Set<String> failing;
+    private final Set<String> avoided;
     private final Map<String, Leaf> leaves = new HashMap<>();
     private final List<Leaf> lastChoices = new ArrayList<>();
     private final Branch root = new Branch("");
@@ -30,21 +30,21 @@ final class SpreadTree {
     /**
      * @param carrying nodes whose tasks count for their branches, although they may not be among the passing ones
      * @param descriptors keys of labels, the first one decides first
-     * @param failing nodes on which the group failed too often lately
+     * @param avoided nodes on which the group failed too often lately, or from which it could not fail over
      */
     SpreadTree(
             String serviceId,
             Collection<Candidate> carrying,
             Collection<Candidate> passing,
             List<String> descriptors,
-            Set<String> failing) {
+            Set<String> avoided) {
         this.serviceId = serviceId;
         this.descriptors = descriptors;
-        this.failing = failing;
+        this.avoided = avoided;
         carrying.forEach(this::leaf);
         for (var candidate : passing) {
             var leaf = leaf(candidate);
-            if (leaf.fails) {
+            if (leaf.isAvoided) {
                 lastChoices.add(leaf);
             } else {
                 leaf.offer();
@@ -72,9 +72,9 @@ final class SpreadTree {
         return leaf(first).compareWithoutId(leaf(second)) <= 0;
     }
 
-    /** Whether the node is a last choice, as the group failed there too often lately. */
+    /** Whether the node is a last choice. */
     boolean avoids(Candidate candidate) {
-        return failing.contains(candidate.node().getId());
+        return avoided.contains(candidate.node().getId());
     }
 
     /** Counts a task that was placed on the node. */
@@ -91,13 +91,13 @@ final class SpreadTree {
     /** A node in the tree. */
     private final class Leaf implements Comparable<Leaf> {
         private final Candidate candidate;
-        private final boolean fails;
+        private final boolean isAvoided;
         private final List<Branch> path = new ArrayList<>();
         private int ofService;
 
         Leaf(Candidate candidate, int ofService) {
             this.candidate = candidate;
-            this.fails = failing.contains(candidate.node().getId());
+            this.isAvoided = avoided.contains(candidate.node().getId());
             this.ofService = ofService;
             var branch = root;
             path.add(branch);
@@ -139,8 +139,8 @@ final class SpreadTree {
         }
 
         int compareWithoutId(Leaf other) {
-            if (fails != other.fails) {
-                return fails ? 1 : -1;
+            if (isAvoided != other.isAvoided) {
+                return isAvoided ? 1 : -1;
             }
             for (int i = 1; i < path.size(); i++) {
                 int byTasks = Long.compare(path.get(i).tasks, other.path.get(i).tasks);

@@ -12,6 +12,7 @@ import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.FailingNodes;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -58,6 +59,7 @@ public final class Destinations {
 
     /**
      * The node that can take the volumes, with the fewest other members of their services, and then with the fewest tasks.
+     * One from which they could not fail over comes last.
      *
      * @param arriving the volumes of the group that are to be put there
      */
@@ -67,9 +69,13 @@ public final class Destinations {
             return best;
         }
         var members = members(group);
+        var avoided = group.uses().stream()
+                .flatMap(use -> Leases.unfitHomes(state, use.service()).stream())
+                .toList();
         return state.nodes().values().stream()
                 .filter(node -> !node.getId().equals(except))
-                .sorted(Comparator.comparingInt((Node node) -> members.getOrDefault(node.getId(), 0))
+                .sorted(Comparator.comparing((Node node) -> avoided.contains(node.getId()))
+                        .thenComparingInt(node -> members.getOrDefault(node.getId(), 0))
                         .thenComparingInt(node -> state.load(node.getId()).activeTasks()
                                 + planned.getOrDefault(node.getId(), List.of()).size()))
                 .filter(node -> obstacle(group, arriving, node).isEmpty())

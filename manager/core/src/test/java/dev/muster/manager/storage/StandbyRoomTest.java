@@ -69,6 +69,18 @@ class StandbyRoomTest {
         simulation.replace(settings.build());
     }
 
+    @Test
+    void theOnlyManagerIsTheLastChoiceForATaskAndForItsStandbyNode() {
+        var manager = lab.state().managers().keySet().iterator().next();
+        lab.deploy(Specs.replicated("web", 6));
+        simulation.availability(manager, Availability.AVAILABILITY_ACTIVE);
+
+        assertThat(lab.deploy(FailoverCluster.local("db")).getNodeId()).isNotEqualTo(manager);
+        assertThat(standby("db")).isNotEmpty().isNotEqualTo(manager);
+        lab.deploy(Specs.constrained(FailoverCluster.shared("pinned").clearEndpoint(), "node.id==" + manager));
+        assertRuns("pinned", manager);
+    }
+
     private String standby(String service) {
         return cluster.task(service).getLease().getStandbyNode();
     }

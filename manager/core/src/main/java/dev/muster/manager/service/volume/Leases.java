@@ -8,6 +8,7 @@ import dev.muster.api.LeaseReport;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
+import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -19,6 +20,7 @@ import dev.muster.manager.state.ClusterState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -143,6 +145,18 @@ public final class Leases {
                 && state.service(task.getServiceId())
                         .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()))
                         .isPresent();
+    }
+
+    /**
+     * The ids of the nodes that the service's task should avoid, because it could not fail over from there: the managers
+     * would lose their quorum with that node. Several replicas gain more from being spread.
+     */
+    public static Set<String> unfitHomes(ClusterState state, Service service) {
+        return state.managers().size() < 3
+                        && FailoverLabel.LABEL.isIn(service.getSpec())
+                        && Replicas.of(service.getSpec()) == 1
+                ? state.managers().keySet()
+                : Set.of();
     }
 
     /** Whether no other task may start in its slot. No time ends that, only the task's end or a fence. */
