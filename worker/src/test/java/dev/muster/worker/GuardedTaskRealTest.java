@@ -149,22 +149,34 @@ class GuardedTaskRealTest {
         var withdrawn = task(2, false);
         var stopped = task(3, false);
         var notFrozen = enforced(task(4, false), false);
-        assign(enforced(replaced, false), enforced(withdrawn, false), enforced(stopped, false), notFrozen);
-        List.of(1, 2, 3, 4).forEach(task -> await("writes", () -> written(task) > 0));
-        assign(enforced(replaced, true), enforced(withdrawn, true), enforced(stopped, true), notFrozen);
-        List.of(1, 2, 3).forEach(this::awaitFrozen);
-        var written = List.of(written(1), written(2));
+        var givenUp = task(5, false);
+        assign(
+                enforced(replaced, false),
+                enforced(withdrawn, false),
+                enforced(stopped, false),
+                notFrozen,
+                enforced(givenUp, false));
+        List.of(1, 2, 3, 4, 5).forEach(task -> await("writes", () -> written(task) > 0));
+        assign(
+                enforced(replaced, true),
+                enforced(withdrawn, true),
+                enforced(stopped, true),
+                notFrozen,
+                enforced(givenUp, true));
+        List.of(1, 2, 3, 5).forEach(this::awaitFrozen);
+        var written = List.of(written(1), written(2), written(5));
 
         // Not even a list that is no longer enforced lets a replaced task go on.
         assign(
                 fenced(enforced(replaced, false)),
                 TaskLab.desired(enforced(stopped, true), TASK_SHUTDOWN),
-                fenced(notFrozen));
+                fenced(notFrozen),
+                TaskLab.desired(givenUp, TASK_SHUTDOWN));
 
         awaitState(1, TASK_SHUTDOWN);
         awaitState(4, TASK_SHUTDOWN);
-        List.of(1, 2, 4).forEach(this::awaitNothingLeft);
-        assertThat(List.of(written(1), written(2))).isEqualTo(written);
+        List.of(1, 2, 4, 5).forEach(this::awaitNothingLeft);
+        assertThat(List.of(written(1), written(2), written(5))).isEqualTo(written);
         assertThat(data.resolve("4")).content().doesNotContain("stopped");
         assertThat(status(3).getState()).isEqualTo(TASK_RUNNING);
 

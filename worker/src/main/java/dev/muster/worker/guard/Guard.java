@@ -130,7 +130,9 @@ final class Guard {
     private void pass() {
         var current = task;
         boolean over = isOver(current);
-        if ((isReplaced(current) || ((over || abandoned) && cgroup.isFrozen())) && cgroup.kill() && !killed) {
+        // Managers take the lease from a task that they have given up.
+        boolean needsNoThaw = over || abandoned || (TaskStates.stopRequested(current) && !current.hasLease());
+        if ((isReplaced(current) || (needsNoThaw && cgroup.isFrozen())) && cgroup.kill() && !killed) {
             killed = true;
             LOG.log(
                     Level.INFO,
