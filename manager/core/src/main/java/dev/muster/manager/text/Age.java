@@ -25,6 +25,14 @@ public record Age(Instant at, Instant now) {
         return DurationText.age(Duration.between(at, now));
     }
 
+    /** In two units, for a loss, which must not look half as large as it is: {@code 1 min 48 s}. */
+    public String span() {
+        var time = Duration.between(at, now);
+        var unit = time.toHours() >= 48 ? ChronoUnit.DAYS : time.toHours() > 0 ? ChronoUnit.HOURS : ChronoUnit.MINUTES;
+        var rest = time.minus(time.truncatedTo(unit));
+        return time.toMinutes() > 0 && rest.toSeconds() > 0 ? text() + " " + DurationText.age(rest) : text();
+    }
+
     /** The time left until a future moment: {@code 80 days}. */
     public String ahead() {
         return DurationText.age(Duration.between(now, at));

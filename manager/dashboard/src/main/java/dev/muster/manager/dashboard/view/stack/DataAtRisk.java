@@ -159,7 +159,7 @@ public record DataAtRisk(
 
     private static String writes(Timestamp copy, Instant end) {
         Instant at = Timestamps.instant(copy);
-        return new Age(at, at.isAfter(end) ? at : end).text() + " of writes";
+        return new Age(at, at.isAfter(end) ? at : end).span() + " of writes";
     }
 
     private static String next(PageModel model, Volume volume) {
