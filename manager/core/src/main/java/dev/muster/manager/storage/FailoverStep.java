@@ -83,6 +83,7 @@ public record FailoverStep(ClusterState state, StorageOperation operation) {
                 .or(() -> writers().stream()
                         .flatMap(task -> notFreezable(state, task).stream())
                         .findFirst())
+                .or(() -> new Destinations(state).obstacle(operation))
                 .map(text -> Explained.of(Code.OTHER, text));
     }
 

@@ -203,8 +203,8 @@ public final class Nodes {
                     .toList();
             if (!request.getForce() && !guarded.isEmpty()) {
                 throw ControlFailure.precondition(
-                        "node " + node.getId() + " is down, but " + Fences.services(guarded)
-                                + " has not failed over, and its task is not known to be frozen: see `muster status`. To remove the node all the same, switch its host off and add --force");
+                        "node " + node.getId() + " is down, but a task of " + Fences.services(guarded)
+                                + " has not failed over, and is not known to be frozen: see `muster status`. To remove the node all the same, switch its host off and add --force");
             }
             orphan(state, node, changes);
             changes.delete(node);
