@@ -2,8 +2,11 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Availability;
+import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.monitoring.health.FailoverHealth;
 import org.junit.jupiter.api.Test;
 
 /** Rare ways to a second writer, or to a task that is replaced for nothing. */
@@ -34,6 +37,54 @@ class FailoverSafetyTest {
         nodes.slow.clear();
         nodes.run(10);
         assertThat(nodes.cluster.task("db")).matches(TaskStates::runs);
+    }
+
+    @Test
+    void nothingIsGivenUpForAStandbyNodeThatIsDrainedWhileTheLeaseEnds() {
+        var old = nodes.deploy(FailoverCluster.local("db"));
+        nodes.slow.add("node1");
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(20);
+        assertThat(nodes.current(old).getFence().getAutomatic()).isTrue();
+
+        nodes.simulation.availability(old.getLease().getStandbyNode(), Availability.AVAILABILITY_DRAIN);
+        nodes.slow.clear();
+        nodes.run(30);
+
+        assertThat(nodes.current(old)).matches(TaskStates::active).matches(task -> !task.hasFence());
+        assertThat(nodes.plan("db").obstacle().orElseThrow()).contains("is not available for new tasks");
+
+        nodes.simulation.availability(old.getLease().getStandbyNode(), Availability.AVAILABILITY_ACTIVE);
+        nodes.run(90);
+        assertThat(nodes.simulation.service("db").getFailoversList()).hasSize(1);
+    }
+
+    @Test
+    void aDatabaseWithOnlyAnAnonymousVolumeWaitsForItsHome() {
+        var old = withAnonymousVolume(nodes.deploy(FailoverCluster.shared("db")));
+        assertThat(nodes.plan("db").obstacle().orElseThrow()).startsWith("it would lose all its files in /data");
+
+        nodes.lose(old.getNodeId(), false);
+        nodes.run(90);
+
+        assertThat(nodes.current(old)).matches(TaskStates::active).matches(task -> !task.hasFence());
+    }
+
+    @Test
+    void anAnonymousVolumeBesideANamedOneCountsAsLost() {
+        withAnonymousVolume(nodes.deploy(FailoverCluster.local("db")));
+
+        assertThat(FailoverHealth.all(nodes.state(), nodes.simulation.now())
+                        .getFirst()
+                        .text())
+                .endsWith(" s of writes and its files in /data");
+    }
+
+    private Task withAnonymousVolume(Task task) {
+        var next = task.toBuilder();
+        next.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/data");
+        nodes.simulation.replace(next.build());
+        return task;
     }
 
     @Test

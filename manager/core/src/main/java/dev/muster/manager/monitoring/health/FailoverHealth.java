@@ -24,6 +24,7 @@ import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.StandbyNodes;
 import dev.muster.manager.storage.FailoverStep;
 import dev.muster.manager.storage.failover.FailoverPlan;
 import dev.muster.manager.storage.failover.Failovers;
@@ -136,12 +137,16 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
             return "begins to fail over " + to + " at "
                     + new Age(plan.beginsAt().get(), now).clock() + " UTC, unless " + home() + " returns";
         }
+        var losses = Stream.concat(
+                        plan.dataAt().map(at -> new Age(at, now).span() + " of writes").stream(),
+                        plan.writers().stream()
+                                .flatMap(task -> task.getStatus().getContainer().getAnonymousVolumesList().stream())
+                                .distinct()
+                                .map(path -> "its files in " + path))
+                .toList();
         return mark() == Mark.RUN
                 ? "is failing over " + to
-                : "would fail over " + to
-                        + plan.dataAt()
-                                .map(at -> ", losing " + new Age(at, now).text() + " of writes")
-                                .orElse("");
+                : "would fail over " + to + (losses.isEmpty() ? "" : ", losing " + Words.list(losses));
     }
 
     private Optional<HealthProblem> problem() {
@@ -218,7 +223,14 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
                     + " back.\nOr make sure that it is switched off, and let the service go on without it: "
                     + "muster service update --label-rm " + FailoverLabel.LABEL.key() + " " + serviceName();
         }
-        return StorageHealth.ways(advice.get()) + (losesTooMuchIn(Duration.ZERO) ? "\n" + largerLoss() : "");
+        var repair = plan.writers().stream()
+                .flatMap(task -> StandbyNodes.obstacle(state, task, plan.standbyNode()).stream())
+                .findFirst()
+                .filter(_ -> !plan.standbyNode().isEmpty())
+                .map(text -> "Before a failover or a promotion can work, repair this: " + text + ".\n");
+        return repair.orElse("")
+                + StorageHealth.ways(advice.get())
+                + (losesTooMuchIn(Duration.ZERO) ? "\n" + largerLoss() : "");
     }
 
     private String largerLoss() {
@@ -256,14 +268,18 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         }
         var names = Words.few(
                 silent.stream().map(id -> NodeName.of(state, id)).sorted().toList());
+        var down = silent.stream()
+                .filter(id -> NodeEligibility.isDown(state.node(id)))
+                .findFirst();
         return Optional.of(problem(
                         Mark.WARN,
                         replica(plan.service(), plan.slot()) + "would be frozen if " + String.join(" or ", needed)
                                 + " failed")
                 .setWhy("Its task on " + home()
                         + " runs only while other hosts renew its lease, and it gets no answer from " + names + ".")
-                .setFix("Check that " + names + " can be reached from " + home()
-                        + " on the VXLAN port.\nOr turn its failover off: " + "muster service update --label-rm "
+                .setFix(down.map(id -> "Bring " + NodeName.of(state, id) + " back")
+                                .orElse("Check that " + names + " can be reached from " + home() + " on the VXLAN port")
+                        + ".\nOr turn its failover off: muster service update --label-rm "
                         + FailoverLabel.LABEL.key() + " " + serviceName())
                 .setAttempt(FEW_WITNESSES));
     }

@@ -11,6 +11,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.container.MountRules;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
@@ -163,6 +164,7 @@ public final class Failovers {
             obstacle = obstacle.or(() -> standby.isEmpty()
                             ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
                             : Optional.empty())
+                    .or(() -> onlyAnonymousData(task))
                     .or(() -> sharedClusterVolume(task))
                     .or(() -> limits.tooSoon(service, task.getSlot()))
                     .or(() -> limits.widerFailure(home))
@@ -324,6 +326,19 @@ public final class Failovers {
                 .filter(_ -> !NodeEligibility.isDown(state.node(home)))
                 .flatMap(task -> StandbyNodes.obstacle(state, task, standby).stream())
                 .findFirst();
+    }
+
+    /** With other storage, they are taken for files that need not last, as in an update. */
+    private Optional<String> onlyAnonymousData(Task task) {
+        var paths = task.getStatus().getContainer().getAnonymousVolumesList();
+        boolean hasStorage = state.revision(task).getTask().getContainer().getMountsList().stream()
+                .anyMatch(mount -> !mount.getReadOnly()
+                        && !mount.getSource().isEmpty()
+                        && !MountRules.isOfSystem(mount.getSource()));
+        return paths.isEmpty() || hasStorage
+                ? Optional.empty()
+                : Optional.of("it would lose all its files in " + Words.list(paths)
+                        + ": mount a named volume there, or a tmpfs if they need not last");
     }
 
     /** Detaching a cluster volume takes it from all tasks of the node. */
