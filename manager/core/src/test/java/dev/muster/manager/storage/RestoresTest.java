@@ -76,6 +76,20 @@ class RestoresTest extends DiskScenario {
     }
 
     @Test
+    void aPromotionSaysBeforeItBeginsThatACompanionStaysBehind() {
+        var first = deploy(mounting(database("10s"), LOGS, Map.of("muster.backup", "@yearly")));
+        pass(30);
+        first.disconnect();
+
+        var preview = cluster.calls.preview(PreviewStorageRequest.newBuilder()
+                .setPromote(PromoteVolumeRequest.newBuilder().setName(VOLUME))
+                .build());
+
+        assertThat(preview.getWarningsList())
+                .anyMatch(text -> text.startsWith("volume " + LOGS + " is used by the same tasks and stays behind"));
+    }
+
+    @Test
     void aPreviewSaysWhatIsLostAndChangesNothing() {
         deploy(backedUp());
         backUp();

@@ -111,6 +111,10 @@ record Replacement(NewOperations begun) {
                         + (state.nodesWithVolume(name).contains(to)
                                 ? "with what " + NodeName.of(state, to) + " has under that name"
                                 : "empty"));
+            } else if (other != null && begun.isLost(other)) {
+                begun.response.addWarnings(
+                        "volume " + name + " is used by the same tasks and stays behind, so they still cannot start"
+                                + begun.advice(other));
             }
         }
         for (var volumes : moving.values()) {
