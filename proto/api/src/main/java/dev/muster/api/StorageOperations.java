@@ -64,7 +64,10 @@ public final class StorageOperations {
                         : "promotion of " + volumes + " on " + to;
             case ADOPT -> "adoption of " + volumes + " on " + to;
             case PRUNE -> "pruning of backups on " + to;
-            case RETIRE -> "removal of the old copy of " + volumes + " on " + to;
+            case RETIRE ->
+                operation.getVolumesList().stream().anyMatch(volume -> isOfFailover(volume.getAside()))
+                        ? "setting aside of the old data of " + volumes + " on " + to
+                        : "removal of the old copy of " + volumes + " on " + to;
             case UNRECOGNIZED -> "operation on " + volumes;
         };
     }

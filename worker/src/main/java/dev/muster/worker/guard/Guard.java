@@ -134,10 +134,7 @@ final class Guard {
         boolean needsNoThaw = over || abandoned || (TaskStates.stopRequested(current) && !current.hasLease());
         if ((isReplaced(current) || (needsNoThaw && cgroup.isFrozen())) && cgroup.kill() && !killed) {
             killed = true;
-            LOG.log(
-                    Level.INFO,
-                    "task {0} is killed without a grace period: another may have its place",
-                    current.getId());
+            LOG.log(Level.INFO, "{0} is killed without a grace period: another may have its place", name());
         }
         var list = current.getLease().getListsList().reversed().stream().findFirst();
         if (cgroup.isBypassed()) {
@@ -171,7 +168,7 @@ final class Guard {
                 && runs
                 && (starting || (fresh && namespace.filter(process::runsOutside).isEmpty()));
         if (runs && !works) {
-            LOG.log(Level.WARNING, "the guard of task {0} does not work any more: it is replaced", task.getId());
+            LOG.log(Level.WARNING, "the guard of {0} does not work any more: it is replaced", name());
             attempt(process::kill);
         }
         if (!works || !fresh) {
@@ -237,10 +234,14 @@ final class Guard {
         if (!next.equals(report)) {
             next.map(GuardReport::getProblem)
                     .filter(why -> !why.isEmpty())
-                    .ifPresent(why -> LOG.log(Level.WARNING, "task {0} cannot fail over: {1}", task.getId(), why));
+                    .ifPresent(why -> LOG.log(Level.WARNING, "{0} cannot fail over: {1}", name(), why));
             report = next;
             host.changed();
         }
+    }
+
+    private String name() {
+        return "task " + task.getId() + " of " + task.getServiceName();
     }
 
     private void logFreeze() {
@@ -252,10 +253,10 @@ final class Guard {
         if (frozen) {
             noteFreeze();
             var why = failingSince.isPresent() ? "no guard has renewed it" : "its witnesses do not answer";
-            LOG.log(Level.WARNING, "task {0} is frozen: its lease has run out, because {1}", task.getId(), why);
+            LOG.log(Level.WARNING, "{0} is frozen: its lease has run out, because {1}", name(), why);
         } else {
             var why = isEnforced() ? "its witnesses answer again" : "the managers no longer enforce its lease";
-            LOG.log(Level.INFO, "task {0} is thawed: {1}", task.getId(), why);
+            LOG.log(Level.INFO, "{0} is thawed: {1}", name(), why);
         }
     }
 

@@ -48,7 +48,10 @@ final class StandbyChecks {
                 }
                 boolean failed = !result.getProblem().isEmpty();
                 if (!result.equals(results.put(id, result)) && failed) {
-                    LOG.log(Level.WARNING, "a task could not fail over to this node: {0}", result.getProblem());
+                    LOG.log(
+                            Level.WARNING,
+                            "this node stands by for a task that would not start here: {0}",
+                            result.getProblem());
                 }
                 failures = failed ? failures + 1 : 0;
                 var pause = failed ? pauses.after(failures) : pauses.longest();
