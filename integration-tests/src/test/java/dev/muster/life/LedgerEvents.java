@@ -359,8 +359,14 @@ final class LedgerEvents {
     void bringBack() {
         if (life.model.off != Model.NO_HOST) {
             life.cluster.heal();
-            life.host("start", life.model.off);
+            int host = life.model.off;
+            life.host("start", host);
             life.model.off = Model.NO_HOST;
+            // After a quick reboot, the node may still be ready from its last session, with the volumes that it had
+            // then.
+            life.await(() -> life.cluster
+                    .type(life.model.manager(), "muster node df node-" + host)
+                    .ok());
             life.await(() -> assertThat(life.reported().nodes().findValuesAsText("State"))
                     .containsOnly("ready"));
         }
