@@ -140,7 +140,13 @@ public final class ContentStore {
         Writer writer = new Writer(digest, size);
         writer.requests = ContainerdClient.leased(client.contentWriter(WRITE_LIMIT), lease)
                 .write(writer);
-        writer.begin();
+        try {
+            writer.begin();
+        } catch (InterruptedException | RuntimeException e) {
+            // While the stream is open, containerd lets nobody else write this blob.
+            writer.close();
+            throw e;
+        }
         return writer;
     }
 

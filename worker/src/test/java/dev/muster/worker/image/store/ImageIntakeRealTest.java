@@ -144,6 +144,16 @@ class ImageIntakeRealTest {
     }
 
     @Test
+    void aWriteThatIsInterruptedWhileItBeginsLeavesItsBlobUnlocked() throws Exception {
+        var layer = layers.getFirst();
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> new ContentStore(client).open(layer.digest(), layer.size(), lease))
+                .isInstanceOf(InterruptedException.class);
+
+        assertThat(stack.has(take().chainId())).isTrue();
+    }
+
+    @Test
     void unpacksALayerWhileTheNextIsStillMissing() throws Exception {
         answer(1, firstUnpacked, ScriptedRegistry.bytes(200, blob(layers.get(1).digest())));
         assertThat(stack.has(take().chainId())).isTrue();
