@@ -168,7 +168,11 @@ final class Guard {
                 && runs
                 && (starting || (fresh && namespace.filter(process::runsOutside).isEmpty()));
         if (runs && !works) {
-            LOG.log(Level.WARNING, "the guard of {0} does not work any more: it is replaced", name());
+            // A task without witnesses may have lost the namespace of leases, which is no fault.
+            LOG.log(
+                    list.getEnforced() ? Level.WARNING : Level.DEBUG,
+                    "the guard of {0} does not work any more: it is replaced",
+                    name());
             attempt(process::kill);
         }
         if (!works || !fresh) {
