@@ -3,7 +3,6 @@
 # without KVM. Sourced by vm-proof.sh.
 
 freezer='/sys/fs/cgroup$(sed -n s/^0:://p /proc/$(pgrep -of "^httpd -f -p 81")/cgroup)/cgroup.freeze'
-second='muster -H unix:///var/lib/second/muster.sock'
 
 # does COMMAND: in the machine; fails with its output.
 does() { vm "$1" >"$work/answer" 2>&1 || fails "$1: $(tail -8 "$work/answer")"; }
@@ -31,16 +30,26 @@ build() {
         curl -sS --unix-socket /run/muster/docker.sock --data-binary @- 'http://localhost/build?t=built'"
 }
 
-# In namespaces of the machine.
-start_second_node() {
-    vm 'cat >second.sh' <<'END'
-umount --lazy /run && mount -t tmpfs run /run && hostname second && ip link set lo up && ip link set eth0 up
-ip address add 192.168.77.2/24 dev eth0 && ip route add default via 192.168.77.1
-exec musterd --data-dir /var/lib/second --socket /var/lib/second/muster.sock --cgroup-parent /second
+# start_node NAME ADDRESS: in namespaces of the machine, on its bridge.
+start_node() {
+    vm "cat >$1.sh" <<END
+umount --lazy /run && mount -t tmpfs run /run && hostname $1 && ip link set lo up && ip link set eth0 up
+ip address add $2/24 dev eth0 && ip route add default via 192.168.77.1
+exec musterd --data-dir /var/lib/$1 --socket /var/lib/$1/muster.sock --cgroup-parent /$1
 END
-    does 'ip netns add second && ip link add second type veth peer name eth0 netns second &&
-        ip address add 192.168.77.1/24 dev second && ip link set second up && mkdir -m 700 /var/lib/second &&
-        systemd-run --unit second nsenter --net=/run/netns/second unshare --uts --pid --kill-child --mount-proc sh -e /root/second.sh'
+    does "ip netns add $1 && ip link add $1 type veth peer name eth0 netns $1 &&
+        ip link set $1 master nodes up && mkdir -m 700 /var/lib/$1 &&
+        systemd-run --unit $1 nsenter --net=/run/netns/$1 unshare --uts --pid --kill-child --mount-proc sh -e /root/$1.sh"
+}
+
+# join_node NAME
+join_node() {
+    local token muster="muster -H unix:///var/lib/$1/muster.sock"
+    reaches "the $1 node runs" "curl -sSf --unix-socket /var/lib/$1/muster.sock http://localhost/_ping"
+    does "muster save $image | $muster load"
+    token=$(vm muster swarm join-token --quiet worker)
+    # The first TLS handshakes of an emulated JVM can take longer than a join waits. It then fails, or continues in the background.
+    reaches "it has joined" "$muster swarm join --token $token 10.0.2.15:2377 || $muster info | grep 'Swarm: active'"
 }
 
 start_route() {
@@ -59,13 +68,9 @@ start_bridge() {
 }
 
 start_encryption() {
-    local token address
+    local address
     step "an encrypted network between two nodes"
-    reaches "the second node runs" 'curl -sSf --unix-socket /var/lib/second/muster.sock http://localhost/_ping'
-    does "muster save $image | $second load"
-    token=$(vm muster swarm join-token --quiet worker)
-    # The first TLS handshakes of an emulated JVM can take longer than a join waits. It then fails, or continues in the background.
-    reaches "it has joined" "$second swarm join --token $token 10.0.2.15:2377 || $second info | grep 'Swarm: active'"
+    join_node second
     service=far
     does "muster service create --quiet --no-resolve-image --name far --network inside --constraint node.hostname==second $image httpd -f -p 83 -h /etc"
     address=$(vm "muster service inspect --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' far")
@@ -91,11 +96,33 @@ check_after_restart() {
     never_failed route
     never_failed bridge
     never_failed overlay
-    does 'muster service rm far && systemctl kill --signal KILL second'
+    does 'muster service rm far'
     does 'muster volume restore orders --as restored --node "$(hostname)"'
     has "restored" first "cat $(in_volume restored order)"
     does "$(build 'echo made >/made')"
     has "the next build, on the bridge network" made "muster run --rm --network local built sh -c 'wget -q -O /dev/null http://near:82/hostname && cat /made'"
+}
+
+# The other tests of guards run with the cgroups of their machine, which may be of version 1.
+try_failover() {
+    local cgroup
+    step "a failover from a node that is cut off"
+    service=single
+    start_node third 192.168.77.3
+    does "mkdir /srv/shared && muster service create --quiet --no-resolve-image --name single --failover 0s --constraint node.role==worker \
+        --limit-memory 64M --hostname '{{.Node.Hostname}}' --mount type=bind,source=/srv/shared,target=/shared \
+        $image sh -c 'while hostname >>/shared/writes; do sleep 1; done'"
+    cgroup=$(vm 'echo /sys/fs/cgroup/second/*/guarded-*')
+    has "memory limit" 67108864 "cat $cgroup/*/memory.max"
+    join_node third
+    reaches "it would fail over" 'muster status | grep "single would fail over"'
+    does 'ip link set second down'
+    reaches "the task is frozen" "grep -x 'frozen 1' $cgroup/cgroup.events"
+    reaches "its successor writes" 'grep third /srv/shared/writes'
+    does 'ip link set second up'
+    reaches "the old task is gone" "[ ! -e $cgroup ]"
+    has "writers" "second third" 'uniq /srv/shared/writes | xargs'
+    does 'muster service rm single && systemctl kill --signal KILL second third'
 }
 
 # From AppArmor 4 on, crun has a profile, and stacks it on that of such a container.
@@ -127,12 +154,14 @@ try_mapped_users() {
 try_features() {
     # First, because restic needs both emulated processors to make its key in time.
     does "mkdir /srv/backups && muster backup target /srv/backups"
-    start_second_node
+    does 'ip link add nodes up type bridge && ip address add 192.168.77.1/24 dev nodes'
+    start_node second 192.168.77.2
     start_route
     start_bridge
     start_encryption
     restart_during_build_and_freeze
     check_after_restart
+    try_failover
     reload_without_new_privileges
     try_mapped_users
     has "stack traces in the daemon's log" 0 "journalctl --quiet --unit musterd --output cat | grep -cE '^\s+at '"
