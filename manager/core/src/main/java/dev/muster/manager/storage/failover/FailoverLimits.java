@@ -46,8 +46,10 @@ record FailoverLimits(ClusterState state, Instant now) {
                     boolean silent = !answers.isAlive()
                             && !answers.pending()
                             && !answers.unanswered().isEmpty();
+                    // An expected host has had its three minutes from an earlier moment.
+                    var wait = silent || status.hasExpectedUntil() ? SILENT_HOST : RUNNING_HOST;
                     return Collections.max(List.of(
-                            Timestamps.instant(status.getSince()).plus(silent ? SILENT_HOST : RUNNING_HOST),
+                            Timestamps.instant(status.getSince()).plus(wait),
                             Timestamps.instant(status.getExpectedUntil())));
                 });
     }
