@@ -60,6 +60,12 @@ public final class FailoverWarnings {
                 .toList();
     }
 
+    /** Why a task with anonymous volumes at these paths does not fail over. */
+    public static String anonymous(List<String> paths) {
+        return "it would lose all its files in " + Words.list(paths)
+                + ": mount a named volume there, or a tmpfs if they need not last";
+    }
+
     private static List<String> copies(ServiceSpec spec, Duration maxLoss) {
         var revision = ServiceRevision.newBuilder().setTask(spec.getTask()).build();
         var policies = VolumePolicies.bySource(revision);
@@ -116,7 +122,7 @@ public final class FailoverWarnings {
             return Optional.empty();
         }
         if (source.isEmpty()) {
-            return Optional.of("a failover loses the files in " + mount.getTarget() + ", where it has no named volume");
+            return Optional.of("it cannot fail over, because " + anonymous(List.of(mount.getTarget())));
         }
         return Optional.of("after a failover, the old host may still deliver writes that it has cached for volume "
                         + source + ". Only the storage can refuse them")

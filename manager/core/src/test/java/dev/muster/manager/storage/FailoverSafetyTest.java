@@ -3,11 +3,11 @@ package dev.muster.manager.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.monitoring.health.FailoverHealth;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rare ways to a second writer, or to a task that is replaced for nothing. */
 class FailoverSafetyTest {
@@ -59,10 +59,14 @@ class FailoverSafetyTest {
         assertThat(nodes.simulation.service("db").getFailoversList()).hasSize(1);
     }
 
-    @Test
-    void aDatabaseWithOnlyAnAnonymousVolumeWaitsForItsHome() {
-        var old = withAnonymousVolume(nodes.deploy(FailoverCluster.shared("db")));
-        assertThat(nodes.plan("db").obstacle().orElseThrow()).startsWith("it would lose all its files in /data");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTaskWithAnAnonymousVolumeWaitsForItsHome(boolean besideNamedOne) {
+        var old = nodes.deploy(besideNamedOne ? FailoverCluster.local("db") : FailoverCluster.shared("db"));
+        var reported = old.toBuilder();
+        reported.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/rows");
+        nodes.simulation.replace(reported.build());
+        assertThat(nodes.plan("db").obstacle().orElseThrow()).startsWith("it would lose all its files in /rows");
 
         nodes.lose(old.getNodeId(), false);
         nodes.run(90);
@@ -71,20 +75,16 @@ class FailoverSafetyTest {
     }
 
     @Test
-    void anAnonymousVolumeBesideANamedOneCountsAsLost() {
-        withAnonymousVolume(nodes.deploy(FailoverCluster.local("db")));
+    void theThreeMinutesOfAStoppedDaemonCountFromItsStop() {
+        var old = nodes.deploy(FailoverCluster.local("db"));
+        var until = nodes.simulation.now().plusSeconds(60);
+        nodes.lose(old.getNodeId(), true);
+        nodes.simulation.node(old.getNodeId(), node -> {
+            node.getStatusBuilder().setExpectedUntil(Timestamps.of(until));
+            return node;
+        });
 
-        assertThat(FailoverHealth.all(nodes.state(), nodes.simulation.now())
-                        .getFirst()
-                        .text())
-                .endsWith(" s of writes and its files in /data");
-    }
-
-    private Task withAnonymousVolume(Task task) {
-        var next = task.toBuilder();
-        next.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/data");
-        nodes.simulation.replace(next.build());
-        return task;
+        assertThat(nodes.plan("db").beginsAt()).contains(until);
     }
 
     @Test

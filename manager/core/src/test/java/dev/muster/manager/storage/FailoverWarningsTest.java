@@ -54,7 +54,7 @@ class FailoverWarningsTest {
             type: BIND source: '/srv' read_only: true              |
             type: BIND source: '/run/muster/muster.sock'           |
             type: TMPFS                                            |
-            type: VOLUME                                           | loses the files in /data
+            type: VOLUME                                           | would lose all its files in /data
             type: VOLUME source: 'vol' volume { driver { name: 'p' } } | cached for volume vol
             type: VOLUME source: 'vol' volume { driver { name: 'local' options { key: 'type' value: 'nfs' } options { key: 'device' value: ':/v' } } } | cached for volume vol
             type: VOLUME source: 'vol' volume { labels { key: 'muster.start-empty' value: 'true' } } |

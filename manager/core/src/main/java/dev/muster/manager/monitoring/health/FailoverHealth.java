@@ -137,16 +137,12 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
             return "begins to fail over " + to + " at "
                     + new Age(plan.beginsAt().get(), now).clock() + " UTC, unless " + home() + " returns";
         }
-        var losses = Stream.concat(
-                        plan.dataAt().map(at -> new Age(at, now).span() + " of writes").stream(),
-                        plan.writers().stream()
-                                .flatMap(task -> task.getStatus().getContainer().getAnonymousVolumesList().stream())
-                                .distinct()
-                                .map(path -> "its files in " + path))
-                .toList();
         return mark() == Mark.RUN
                 ? "is failing over " + to
-                : "would fail over " + to + (losses.isEmpty() ? "" : ", losing " + Words.list(losses));
+                : "would fail over " + to
+                        + plan.dataAt()
+                                .map(at -> ", losing " + new Age(at, now).span() + " of writes")
+                                .orElse("");
     }
 
     private Optional<HealthProblem> problem() {
@@ -159,7 +155,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
                                         .map(at -> "Its writes since " + StorageOperations.time(Timestamps.of(at))
                                                 + " will be lost.")
                                         .orElse(""))
-                                .setFix("It needs no command."
+                                .setFix(repair().filter(_ -> !plan.underWay()).orElse("It needs no command.")
                                         + (plan.dataAt().isPresent() && !plan.underWay()
                                                 ? " To lose nothing, bring " + home() + " back before it begins."
                                                 : "")))
@@ -223,14 +219,18 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
                     + " back.\nOr make sure that it is switched off, and let the service go on without it: "
                     + "muster service update --label-rm " + FailoverLabel.LABEL.key() + " " + serviceName();
         }
-        var repair = plan.writers().stream()
-                .flatMap(task -> StandbyNodes.obstacle(state, task, plan.standbyNode()).stream())
-                .findFirst()
-                .filter(_ -> !plan.standbyNode().isEmpty())
-                .map(text -> "Before a failover or a promotion can work, repair this: " + text + ".\n");
-        return repair.orElse("")
+        return repair().map(text -> text + "\n").orElse("")
                 + StorageHealth.ways(advice.get())
                 + (losesTooMuchIn(Duration.ZERO) ? "\n" + largerLoss() : "");
+    }
+
+    /** What the standby node has found wrong. A failover tries all the same, since that may be out of date. */
+    private Optional<String> repair() {
+        return plan.writers().stream()
+                .filter(_ -> !plan.standbyNode().isEmpty())
+                .flatMap(task -> StandbyNodes.obstacle(state, task, plan.standbyNode()).stream())
+                .findFirst()
+                .map(text -> "It cannot move until this is repaired: " + text + ".");
     }
 
     private String largerLoss() {

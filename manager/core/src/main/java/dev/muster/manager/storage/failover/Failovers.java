@@ -11,7 +11,6 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
-import dev.muster.api.container.MountRules;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.service.placement.NodeEligibility;
@@ -26,6 +25,7 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.StandbyNodes;
 import dev.muster.manager.storage.Destinations;
 import dev.muster.manager.storage.FailoverStep;
+import dev.muster.manager.storage.FailoverWarnings;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
@@ -164,7 +164,7 @@ public final class Failovers {
             obstacle = obstacle.or(() -> standby.isEmpty()
                             ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
                             : Optional.empty())
-                    .or(() -> onlyAnonymousData(task))
+                    .or(() -> anonymousData(writers))
                     .or(() -> sharedClusterVolume(task))
                     .or(() -> limits.tooSoon(service, task.getSlot()))
                     .or(() -> limits.widerFailure(home))
@@ -224,6 +224,7 @@ public final class Failovers {
                         .map(one -> "the " + Operations.title(state, one) + " is under way"))
                 .or(() -> limits.cancelled(group, home))
                 .or(() -> notCopied(group, home, standby))
+                .or(() -> anonymousData(writers))
                 .or(() -> notFreezable(writers))
                 .or(() -> FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss))
                 .or(() -> new Destinations(state)
@@ -328,17 +329,13 @@ public final class Failovers {
                 .findFirst();
     }
 
-    /** With other storage, they are taken for files that need not last, as in an update. */
-    private Optional<String> onlyAnonymousData(Task task) {
-        var paths = task.getStatus().getContainer().getAnonymousVolumesList();
-        boolean hasStorage = state.revision(task).getTask().getContainer().getMountsList().stream()
-                .anyMatch(mount -> !mount.getReadOnly()
-                        && !mount.getSource().isEmpty()
-                        && !MountRules.isOfSystem(mount.getSource()));
-        return paths.isEmpty() || hasStorage
-                ? Optional.empty()
-                : Optional.of("it would lose all its files in " + Words.list(paths)
-                        + ": mount a named volume there, or a tmpfs if they need not last");
+    /** Nothing copies an anonymous volume, and it may hold the whole database. */
+    private static Optional<String> anonymousData(List<Task> tasks) {
+        return tasks.stream()
+                .map(task -> task.getStatus().getContainer().getAnonymousVolumesList())
+                .filter(paths -> !paths.isEmpty())
+                .findFirst()
+                .map(FailoverWarnings::anonymous);
     }
 
     /** Detaching a cluster volume takes it from all tasks of the node. */

@@ -11,6 +11,7 @@ import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
+import dev.muster.api.StandbyCheck;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskTimes;
@@ -23,6 +24,7 @@ import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +114,18 @@ class FailoverNotificationsTest {
 
         nodes.simulation.nodeState(standby, NodeState.NODE_READY);
         assertThat(messages(60)).contains("Resolved: Service db can fail over again");
+    }
+
+    @Test
+    void theWaitForAFailoverNamesWhatTheStandbyNodeLacks() {
+        nodes.standbyNodesFind =
+                Optional.of(StandbyCheck.newBuilder().setProblem("no /srv").build());
+        nodes.lose(deploy(true).getNodeId(), true);
+        nodes.run(20);
+
+        assertThat(problems(Topic.FAILOVER).getFirst().getFix())
+                .contains("no /srv")
+                .doesNotContain("needs no command");
     }
 
     @Test
