@@ -39,6 +39,9 @@ final class LogLines extends Formatter {
     /** Logs a warning with a stack trace for each unknown host name. The caller already reports that error. */
     private static final Logger CHANNELS = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 
+    /** Ratis warns of each request that a former leader had sent before it was cut off. */
+    private static final String FORMER_LEADER = "as leader for APPEND_ENTRIES since peerTerm";
+
     private static final int MAX_CAUSES = 8;
 
     private final boolean allStackTraces;
@@ -55,6 +58,8 @@ final class LogLines extends Formatter {
         ConsoleHandler handler = new ConsoleHandler();
         handler.setFormatter(new LogLines(level == System.Logger.Level.DEBUG));
         handler.setLevel(Level.ALL);
+        handler.setFilter(event -> level == System.Logger.Level.DEBUG
+                || !handler.getFormatter().formatMessage(event).contains(FORMER_LEADER));
         root.addHandler(handler);
         root.setLevel(Level.INFO);
         for (Logger library : QUIET) {
