@@ -258,7 +258,7 @@ final class Guard {
             noteFreeze();
             var why = failingSince.isPresent() ? "no guard has renewed it" : "its witnesses do not answer";
             LOG.log(Level.WARNING, "{0} is frozen: its lease has run out, because {1}", name(), why);
-        } else {
+        } else if (!killed) {
             var why = isEnforced() ? "its witnesses answer again" : "the managers no longer enforce its lease";
             LOG.log(Level.INFO, "{0} is thawed: {1}", name(), why);
         }

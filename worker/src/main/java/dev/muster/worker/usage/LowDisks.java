@@ -2,6 +2,7 @@ package dev.muster.worker.usage;
 
 import dev.muster.api.LowDisk;
 import dev.muster.api.Timestamps;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Watches the disks of the daemon's directory, of which some parts may be mounts of their own. One thread at a time. */
-final class LowDisks {
+public final class LowDisks {
     /** With less, a leader accepts no changes, and an image hardly fits. */
     private static final long FULL_MIB = 96;
 
@@ -28,6 +29,11 @@ final class LowDisks {
     LowDisks(Path dataDir, InstantSource clock) {
         this.directories = List.of(dataDir, dataDir.resolve("manager"), dataDir.resolve("volumes"));
         this.clock = clock;
+    }
+
+    /** False if the directory does not exist. Any thread. */
+    public static boolean isFull(Path directory) {
+        return Files.isDirectory(directory) && directory.toFile().getUsableSpace() >> 20 < FULL_MIB;
     }
 
     Optional<LowDisk> fullest() {

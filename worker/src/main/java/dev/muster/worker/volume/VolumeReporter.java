@@ -8,6 +8,7 @@ import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.VolumeReport.Tombstone;
 import dev.muster.worker.lock.StateLock;
+import dev.muster.worker.usage.LowDisks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,7 @@ public final class VolumeReporter {
                 report.addAllDeleted(tombstones.values())
                         .getStatusBuilder()
                         .setCut(found.size() > limit)
+                        .setFull(LowDisks.isFull(root))
                         .setReadOnly(sample.map(VolumeInventory::isReadOnly)
                                 .orElseGet(() -> Files.isDirectory(root) && !Files.isWritable(root)));
                 report.setWhole(!status.equals(Optional.of(report.getStatus())));

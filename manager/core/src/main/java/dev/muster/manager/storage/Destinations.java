@@ -89,8 +89,7 @@ public final class Destinations {
      */
     public Optional<String> forFailover(
             VolumeGroup group, Collection<String> arriving, String home, List<String> present) {
-        if (group.uses().stream()
-                .noneMatch(use -> FailoverLabel.LABEL.isIn(use.service().getSpec()))) {
+        if (!failsOver(group)) {
             return Optional.empty();
         }
         return present.stream()
@@ -100,6 +99,11 @@ public final class Destinations {
                 .map(Node::getId)
                 .findFirst()
                 .or(() -> choose(group, arriving, home));
+    }
+
+    private static boolean failsOver(VolumeGroup group) {
+        return group.uses().stream()
+                .anyMatch(use -> FailoverLabel.LABEL.isIn(use.service().getSpec()));
     }
 
     /** How many members of the group's services each node has, or is about to get. */
@@ -159,6 +163,10 @@ public final class Destinations {
         if (node.getVolumeList().getReadOnly()
                 || !node.getVolumeList().getError().isEmpty()) {
             return Optional.of(host + " cannot write to its volumes");
+        }
+        // A failover would give up writes for a task that cannot start.
+        if (node.getVolumeList().getFull() && !forCopies && !group.names().isEmpty() && failsOver(group)) {
+            return Optional.of(host + " has a full disk");
         }
         // The other volumes of the tasks must be able to follow a copy that the node has.
         if (!forCopies

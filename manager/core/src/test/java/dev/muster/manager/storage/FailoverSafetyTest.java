@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Availability;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeListStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,18 @@ class FailoverSafetyTest {
         nodes.run(90);
 
         assertThat(nodes.current(old)).matches(TaskStates::active).matches(task -> !task.hasFence());
+    }
+
+    @Test
+    void nothingFailsOverToAFullDisk() {
+        var old = nodes.deploy(FailoverCluster.local("db"));
+        var standby = nodes.state().node(old.getLease().getStandbyNode()).orElseThrow().toBuilder()
+                .setVolumeList(VolumeListStatus.newBuilder().setFull(true))
+                .build();
+        var group = VolumeGroup.of(nodes.state(), VolumeGroup.uses(nodes.state()), "db_data", old.getNodeId());
+
+        assertThat(new Destinations(nodes.state()).obstacle(group, group.names(), standby))
+                .contains(standby.getId() + " has a full disk");
     }
 
     @Test

@@ -47,6 +47,7 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
         return VolumeListStatus.newBuilder()
                 .setCut(status.getCut() || partlyStored)
                 .setReadOnly(status.getReadOnly())
+                .setFull(status.getFull())
                 .setError(status.getError()
                         .substring(0, Math.min(MAX_ERROR, status.getError().length())))
                 .build();
