@@ -174,16 +174,19 @@ final class Ledger {
         return STACK + "_db" + name;
     }
 
-    /** The task that should run the database; empty while it has no container. */
-    Optional<JsonNode> task(Reported reported) {
-        return reported.tasks(service()).stream()
+    /** The task that should run the database. Fails while it has no container. */
+    private JsonNode task(Reported reported) {
+        var tasks = reported.tasks(service());
+        return tasks.stream()
                 .filter(task -> task.path("DesiredState").asText().equals("running")
                         && task.at("/Status/State").asText().equals("running"))
-                .findFirst();
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the database has no running task: "
+                        + tasks.stream().map(task -> task.path("Status")).toList()));
     }
 
     JsonNode task() {
-        return task(life.reported()).orElseThrow(() -> new AssertionError("the database has no running task"));
+        return task(life.reported());
     }
 
     /** The host that has the volume where a task can use it. */
@@ -262,7 +265,7 @@ final class Ledger {
         }
         var promised = allAcknowledged();
         promised.removeAll(excused);
-        var task = task(reported).orElseThrow(() -> new AssertionError("the database has no running task"));
+        var task = task(reported);
         var rows = life.cluster
                 .type(
                         home(),
