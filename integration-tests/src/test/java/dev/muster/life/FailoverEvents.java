@@ -58,6 +58,14 @@ record FailoverEvents(Life life, RandomGenerator random) {
                 .noneMatch(problem -> problem.path("Text").asText().contains("failed over from"));
     }
 
+    /** The old data appears only after the node has been told to set it aside. */
+    void returnWithLateDisk(int oldHome) {
+        life.disks.detach(oldHome);
+        life.ledgerEvents.bringBack();
+        life.await(() -> assertThat(status("muster volume status")).doesNotContain("setting aside"));
+        life.disks.mount(oldHome);
+    }
+
     /** Makes sure that the next loss waits for an operator, and returns a part of the reason that is given beforehand. */
     String prevent() {
         var reason = "at most once an hour";

@@ -269,6 +269,9 @@ final class LedgerEvents {
             events.isolate(home, kind == Kind.HOME_IS_ISOLATED);
         }
         events.awaitFailover(() -> disturbOnce(kind));
+        if (kind == Kind.HOME_LOSES_POWER && !disturbed) {
+            events.returnWithLateDisk(home);
+        }
     }
 
     /** The database may not fail over. Either command must bring back recent data, whichever copy is the newest. */

@@ -26,6 +26,7 @@ public final class LifeMain {
             }
         } catch (AssertionError broken) {
             System.out.println(cluster.logs());
+            broken.printStackTrace(System.out);
             System.out.println("WRONG: " + broken.getMessage());
             System.out.printf(
                     "to repeat the failed seed: deploy/life.sh%s --events %s --seed %s%n",

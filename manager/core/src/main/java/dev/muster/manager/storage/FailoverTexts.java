@@ -10,6 +10,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells users where the data is that a failover has given up, and how to look at it. Pure. */
 public final class FailoverTexts {
@@ -67,12 +68,26 @@ public final class FailoverTexts {
                     + " has stopped the old task, it moves the old data to " + place + ", and keeps it for a week."
                     + look;
         }
+        if (isAbsent(state, failover)) {
+            return host
+                    + " is back without the old data. If a disk is missing there, mount it: the old data then moves to "
+                    + place + ", and is kept for a week.";
+        }
         return failover.getVolumesList().stream()
                         .anyMatch(name -> state.volumeIndex()
                                 .reported(name, failover.getFrom())
                                 .containsAside(old.getAside()))
                 ? host + " keeps the old data in " + place + " until a week after its return." + look
                 : host + " no longer has the old data.";
+    }
+
+    private static boolean isAbsent(ClusterState state, Failover failover) {
+        return failover.getVolumesList().stream()
+                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .flatMap(
+                        volume -> Stream.ofNullable(volume.getAbsentOldDataMap().get(failover.getFrom())))
+                .anyMatch(order ->
+                        order.getAside().equals(failover.getOldVolumes().getAside()));
     }
 
     private static boolean isToBeSetAside(ClusterState state, String aside) {

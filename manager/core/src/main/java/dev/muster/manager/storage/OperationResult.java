@@ -49,7 +49,19 @@ record OperationResult(
             case STANDBY -> records(this::copied);
             case PRUNE -> pruned();
             case ADOPT -> records(volume -> DataGenerations.confirm(volume, version(volume)));
-            case RETIRE, UNRECOGNIZED -> {}
+            case RETIRE -> records(this::retired);
+            case UNRECOGNIZED -> {}
+        }
+    }
+
+    /** The old home of a failover may be back without its disk. It has reported what it has before the end of the work. */
+    private void retired(Volume.Builder volume) {
+        var order = order(volume);
+        var found = state.volumeIndex().reported(volume.getName(), operation.getTo());
+        if (StorageOperations.isOfFailover(order.getAside())
+                && !found.containsAside(order.getAside())
+                && !found.hasVersion()) {
+            volume.putAbsentOldData(operation.getTo(), order);
         }
     }
 

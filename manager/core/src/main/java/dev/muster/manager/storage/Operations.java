@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -123,6 +124,26 @@ public final class Operations {
                     .setRetire(work)
                     .setStep(waits ? StorageOperation.Step.WAITING : StorageOperation.Step.COPYING)
                     .build());
+        }
+    }
+
+    /** Has the old homes of failovers set aside the data that has appeared after their return. */
+    public static void retireLateOldData(
+            ClusterState state, Volume volume, ChangeSetBuilder changes, RandomGenerator random) {
+        var next = volume.toBuilder();
+        new TreeMap<>(volume.getAbsentOldDataMap()).forEach((nodeId, order) -> {
+            var found = state.volumeIndex().reported(volume.getName(), nodeId).getVersion();
+            boolean appeared = !nodeId.equals(volume.getHome())
+                    && found.getId().equals(volume.getVersion().getId())
+                    && !found.getId().isEmpty()
+                    && found.getGeneration() <= order.getGeneration();
+            if (appeared || state.node(nodeId).isEmpty()) {
+                retire(state, List.of(order), nodeId, RetireWork.newBuilder(), changes, random);
+                next.removeAbsentOldData(nodeId);
+            }
+        });
+        if (next.getAbsentOldDataCount() < volume.getAbsentOldDataCount()) {
+            changes.update(next.build());
         }
     }
 

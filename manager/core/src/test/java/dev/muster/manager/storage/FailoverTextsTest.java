@@ -77,6 +77,31 @@ class FailoverTextsTest {
     }
 
     @Test
+    void setsTheOldDataAsideWhenItsDiskIsMountedLate() {
+        var failover = failOver(FailoverCluster.local("db"));
+        var version = DataVersion.newBuilder().setId("first").setGeneration(1);
+        lab.simulation.replace(lab.cluster.volume("db_data").toBuilder()
+                .setVersion(version.clone().setGeneration(2))
+                .build());
+        var old = ReportedVolume.newBuilder().setName("db_data");
+        lab.simulation.nodeState(home, NodeState.NODE_READY);
+        report(VolumeReport.newBuilder().addVolumes(old));
+        lab.run(5);
+        assertThat(text(failover)).startsWith(home + " is back without the old data. If a disk is missing there");
+
+        old.setContent(ReportedVolume.Content.FILLED).setVersion(version);
+        report(VolumeReport.newBuilder().addVolumes(old));
+        lab.simulation.settle();
+
+        assertThat(lab.cluster.work(home))
+                .filteredOn(StorageWork::hasRetire)
+                .singleElement()
+                .extracting(work -> work.getVolumes(0).getAside())
+                .isEqualTo(failover.getOldVolumes().getAside());
+        assertThat(lab.cluster.volume("db_data").getAbsentOldDataMap()).isEmpty();
+    }
+
+    @Test
     void noLaterFailoverUsesUpTheOldData() {
         var aside = failOver(Specs.labelled(FailoverCluster.local("db"), FailoverLabel.LABEL.key(), "720h"))
                 .getOldVolumes()

@@ -92,6 +92,13 @@ final class DuePass {
         due(StorageOperation.Type.STANDBY, this::standbyAt).forEach(this::standby);
         idle(StorageOperation.Type.STANDBY).filter(Volume::hasStandby).toList().forEach(this::dropStandby);
         idle(StorageOperation.Type.STANDBY).filter(Volume::hasOldCopy).toList().forEach(this::dropOldCopies);
+        for (var volume : state.volumeIndex().explicit().values()) {
+            if (volume.getAbsentOldDataCount() > 0 && volume.getHeldBy().isEmpty()) {
+                var changes = new ChangeSetBuilder(now, origin);
+                Operations.retireLateOldData(state, volume, changes, random);
+                changeSets.add(changes.build());
+            }
+        }
         state.volumeIndex()
                 .duplicated()
                 .flatMap(found -> VolumeRecords.on(state, found.getName(), found.getNodeId()).stream())
