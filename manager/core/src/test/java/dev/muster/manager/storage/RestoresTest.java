@@ -90,6 +90,22 @@ class RestoresTest extends DiskScenario {
     }
 
     @Test
+    void aPromotionSaysBeforeItBeginsThatAnAnonymousVolumeIsLost() {
+        var first = deploy(database("10s"));
+        pass(30);
+        var task = cluster.state().tasks().values().iterator().next().toBuilder();
+        task.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/rows");
+        simulation.replace(task.build());
+        first.disconnect();
+
+        var preview = cluster.calls.preview(PreviewStorageRequest.newBuilder()
+                .setPromote(PromoteVolumeRequest.newBuilder().setName(VOLUME))
+                .build());
+
+        assertThat(preview.getWarningsList()).anyMatch(text -> text.contains(" loses its files in /rows, "));
+    }
+
+    @Test
     void aPreviewSaysWhatIsLostAndChangesNothing() {
         deploy(backedUp());
         backUp();

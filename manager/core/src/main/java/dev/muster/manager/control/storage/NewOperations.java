@@ -172,6 +172,21 @@ final class NewOperations {
                 .forEach(id -> operation.putHostnames(id, NodeName.of(state, id)));
         changes.create(operation.setRequested(true).build());
         response.addOperations(operation);
+        if (StorageOperations.switches(operation.build())) {
+            warnOfAnonymousVolumes(operation.build());
+        }
+    }
+
+    /** The tasks are replaced, and no copy has those files. */
+    private void warnOfAnonymousVolumes(StorageOperation operation) {
+        for (var task : VolumeRecords.users(state, StorageOperations.names(operation), operation.getFrom())) {
+            var paths = task.getStatus().getContainer().getAnonymousVolumesList();
+            var warning = task.getServiceName() + " loses its files in " + Words.list(paths)
+                    + ", where it has no named volume";
+            if (!paths.isEmpty() && !response.getWarningsList().contains(warning)) {
+                response.addWarnings(warning);
+            }
+        }
     }
 
     /** The user has decided with all that the record says, so none of it is news from a later state any more. */
