@@ -45,7 +45,7 @@ class StatusTest {
                 "failovers { service: 'db' text: 'would not fail over' obstacle: 'Why.' past: 'New.' past: 'Old.' }";
         health(failover);
         assertThat(daemon.run("status").out())
-                .startsWith("FAILOVER db would not fail over. Why.\n         New.\nNo problems");
+                .startsWith("FAILOVER db would not fail over. Why.\n         New.\nNo other problems");
         health(failover + "problems { topic: FAILOVER name: 'db' text: 'would not fail over' }");
         assertThat(daemon.run("status").out()).isEqualTo("WARNING  db would not fail over\n");
 

@@ -137,7 +137,11 @@ public final class StatusCommand {
                     .forEach(line -> lines.add("         " + line));
         }
         if (health.getProblemsCount() == 0) {
-            lines.add("No problems: " + health.getNodes() + (health.getNodes() == 1 ? " node, " : " nodes, ")
+            // For a short time after a change, an obstacle to a failover is shown but is not a problem yet.
+            boolean ready = health.getFailoversList().stream()
+                    .allMatch(one -> one.getObstacle().isEmpty());
+            lines.add((ready ? "No problems: " : "No other problems: ") + health.getNodes()
+                    + (health.getNodes() == 1 ? " node, " : " nodes, ")
                     + health.getServices() + (health.getServices() == 1 ? " service" : " services")
                     + ", feature level " + health.getFeatureLevel() + ".");
         }
