@@ -171,7 +171,8 @@ public final class NodeHealth {
         var status = node.getStatus();
         return switch (status.getState()) {
             case NODE_DOWN ->
-                "No heartbeat since " + new Age(Timestamps.instant(status.getSince()), now).minute() + " UTC.";
+                "It sends no heartbeats, and was marked as down at "
+                        + new Age(Timestamps.instant(status.getSince()), now).minute() + " UTC.";
             case NODE_DISCONNECTED ->
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
             default -> "The leader has not heard from it yet. With a new leader, this can take ten seconds.";

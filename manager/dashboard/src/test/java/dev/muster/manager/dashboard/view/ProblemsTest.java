@@ -244,7 +244,9 @@ class ProblemsTest {
                 .doesNotContain("fails");
         assertThat(overview().problems()).extracting(Problem::name).containsExactly("node2");
         assertThat(problem("node2").effects()).extracting(Problem::name).containsExactly("db");
-        assertThat(problem("node2").reason()).startsWith("No heartbeat since ").doesNotContain("db");
+        assertThat(problem("node2").reason())
+                .startsWith("It sends no heartbeats")
+                .doesNotContain("db");
         assertThat(problem("node2").fixes())
                 .extracting(Fix::label)
                 .containsExactly("See the node", "Drain…", "Remove…");
