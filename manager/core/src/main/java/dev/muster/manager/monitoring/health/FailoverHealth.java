@@ -74,8 +74,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
                 .toList();
         return Optional.of(attempt.equals(FEW_WITNESSES) ? "has enough witnesses again" : "can fail over again")
                 .filter(_ -> !slots.isEmpty()
-                        && slots.stream()
-                                .allMatch(one -> one.mark() == Mark.OK && !one.losesTooMuchIn(one.interval())));
+                        && slots.stream().allMatch(one -> one.mark() == Mark.OK && !one.losesTooMuchAtNextCopy()));
     }
 
     public static List<FailoverStatus> statuses(ClusterState state, Instant now) {
@@ -204,7 +203,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         if (!plan.volumes().isEmpty() && NodeEligibility.isDown(state.node(plan.standbyNode()))) {
             return "Bring " + NodeName.of(state, plan.standbyNode()) + " back, or wait until another node has a copy.";
         }
-        if (losesTooMuchIn(Duration.ZERO)) {
+        if (plan.tooOld()) {
             return "Check its copies: muster volume status\n" + largerLoss();
         }
         return plan.dataAt().isEmpty() && !plan.volumes().isEmpty() ? "Check its copies: muster volume status" : "";
@@ -221,7 +220,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         }
         return repair().map(text -> text + "\n").orElse("")
                 + StorageHealth.ways(advice.get())
-                + (losesTooMuchIn(Duration.ZERO) ? "\n" + largerLoss() : "");
+                + (plan.tooOld() ? "\n" + largerLoss() : "");
     }
 
     /** What the standby node has found wrong. A failover tries all the same, since that may be out of date. */
@@ -237,9 +236,12 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         return "Or allow a larger loss: muster service update --failover DURATION " + serviceName();
     }
 
-    private boolean losesTooMuchIn(Duration time) {
-        var leaseEnd =
-                plan.beginsAt().filter(now::isBefore).orElse(now).plus(time).plus(FAILOVER);
+    private boolean losesTooMuchAtNextCopy() {
+        var leaseEnd = plan.beginsAt()
+                .filter(now::isBefore)
+                .orElse(now)
+                .plus(interval())
+                .plus(FAILOVER);
         return plan.dataAt()
                 .flatMap(at -> FailoverStep.excessiveLoss(at, leaseEnd, plan.maxLoss()))
                 .isPresent();

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param writers the tasks that have to be frozen first
  * @param dataAt the time of the oldest standby copy
  * @param obstacle a clause: why it does not fail over, or would not if its host were lost now
+ * @param tooOld whether the obstacle is the age of the copies
  * @param beginsAt present if the home is down and the failover has not begun; it needs no obstacle then
  * @param underWay whether it has begun, and has not switched yet; an obstacle then says why it is slow
  */
@@ -30,6 +31,7 @@ public record FailoverPlan(
         Optional<Instant> dataAt,
         Duration maxLoss,
         Optional<String> obstacle,
+        boolean tooOld,
         Optional<Instant> beginsAt,
         boolean underWay) {
     public boolean isDue(Instant now) {

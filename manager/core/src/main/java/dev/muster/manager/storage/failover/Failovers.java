@@ -187,6 +187,7 @@ public final class Failovers {
                                 .flatMap(writer -> limits.stalled(writer).stream())
                                 .findFirst()
                         : obstacle,
+                false,
                 beginsAt,
                 underWay);
     }
@@ -225,8 +226,11 @@ public final class Failovers {
                 .or(() -> limits.cancelled(group, home))
                 .or(() -> notCopied(group, home, standby))
                 .or(() -> anonymousData(writers))
-                .or(() -> notFreezable(writers))
-                .or(() -> FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss))
+                .or(() -> notFreezable(writers));
+        var excess = obstacle.isPresent()
+                ? Optional.<String>empty()
+                : FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss);
+        obstacle = obstacle.or(() -> excess)
                 .or(() -> new Destinations(state)
                         .obstacle(group, group.names(), state.node(standby).orElseThrow()))
                 .or(() -> writers.stream()
@@ -252,6 +256,7 @@ public final class Failovers {
                                 .flatMap(writer -> limits.stalled(writer).stream())
                                 .findFirst()
                         : obstacle,
+                !underWay && excess.isPresent(),
                 beginsAt,
                 underWay);
     }
