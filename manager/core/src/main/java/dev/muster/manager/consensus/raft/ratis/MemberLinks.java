@@ -1,14 +1,15 @@
 package dev.muster.manager.consensus.raft.ratis;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
@@ -18,18 +19,28 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Fault of Ratis 3.3.0: followers connect only when one of them asks for a vote, so an election waits for the
  * handshakes, and a new leader for those of its heartbeats, which have a connection of their own. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
- * come back is not asked.
+ * come back is not asked. And it keeps a connection that delivers nothing: when a cut link works again, TCP waits up to
+ * two minutes before it repeats the lost packets.
  *
- * <p>Test: {@code DeadLeaderTest} counts the connections, and
+ * <p>Test: {@code DeadLeaderTest} counts the connections, {@code SilentFollowerTest}, and
  * {@code RatisFaultsTest.pingsToAMemberThatIsAwayWaitForNoBackoff}.
  *
  * @param division this member's part of the group
  */
 public record MemberLinks(RaftServer.Division division) {
-    /** Connects to each other follower. Returns immediately. */
+    /** Long enough that a follower which is only busy keeps its connections. */
+    private static final Duration SILENT = Duration.ofSeconds(10);
+
+    /** A follower connects to each other follower, and the leader pings the silent ones. Returns immediately. */
     public void keep() {
         var leader = division.getInfo().getLeaderId();
         if (division.getInfo().isLeader()) {
+            for (var follower :
+                    division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+                if (follower.getLastRpcElapsedTimeMs() > SILENT.toMillis()) {
+                    ask(RaftPeerId.valueOf(follower.getId().getId()), _ -> {});
+                }
+            }
             return;
         }
         for (var peer : division.getRaftConf().getCurrentPeers()) {
@@ -42,13 +53,19 @@ public record MemberLinks(RaftServer.Division division) {
 
     private void connectHeartbeats(RaftPeerId other) {
         try {
+            heartbeats(other).getState(true);
+        } catch (IOException e) {
+            // The member has left the group, or this one is stopping.
+        }
+    }
+
+    private ManagedChannel heartbeats(RaftPeerId other) throws IOException {
+        try {
             var rpc = (RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc();
             var client = rpc.getProxies().getProxy(other);
             var field = client.getClass().getDeclaredField("hbChannel");
             field.setAccessible(true);
-            ((ManagedChannel) field.get(client)).getState(true);
-        } catch (IOException e) {
-            // The member has left the group, or this one is stopping.
+            return (ManagedChannel) field.get(client);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Ratis has another channel for heartbeats", e);
         }
@@ -70,12 +87,15 @@ public record MemberLinks(RaftServer.Division division) {
                 .build();
         try {
             var rpc = division.getRaftServer().getServerRpc();
+            var link = heartbeats(other);
             var _ = rpc.async()
                     .readIndexAsync(request)
                     .whenCompleteAsync(
                             (_, failure) -> {
                                 answered.accept(isAnswer(failure));
-                                reconnect(rpc, other, failure);
+                                if (failure != null && isBroken(link, failure)) {
+                                    rpc.handleException(other, new IOException("not connected", failure), true);
+                                }
                             },
                             Thread::startVirtualThread);
         } catch (IOException | RuntimeException e) {
@@ -96,10 +116,10 @@ public record MemberLinks(RaftServer.Division division) {
                 };
     }
 
-    /** Gives the next request a new connection, without the backoff of the failed one. */
-    private static void reconnect(RaftServerRpc rpc, RaftPeerId other, @Nullable Throwable failure) {
-        if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
-            rpc.handleException(other, new IOException("not connected", failure), true);
-        }
+    /** Whether the next request needs a new connection. A slow handshake may still succeed, so it is left to go on. */
+    private static boolean isBroken(ManagedChannel link, Throwable failure) {
+        var code = Status.fromThrowable(failure).getCode();
+        return code == Status.Code.UNAVAILABLE
+                || (code == Status.Code.DEADLINE_EXCEEDED && link.getState(false) == ConnectivityState.READY);
     }
 }
