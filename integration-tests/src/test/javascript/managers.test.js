@@ -3,8 +3,9 @@
  * writes what is to happen next as a line into STEPS, and then looks at the page until it says so.
  */
 import assert from "node:assert/strict";
-import { appendFileSync } from "node:fs";
+import { appendFileSync, readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { chromium } from "playwright-core";
 import { choose } from "./pages.js";
 
@@ -66,6 +67,9 @@ test("without a majority it says since when, where else to look, and that nothin
 });
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {
+  while (!readFileSync(process.env.STEPS ?? "", "utf8").includes("both are ready")) await setTimeout(200);
+  await page.reload();
+  await page.locator("#banner a").nth(1).waitFor({ state: "attached" });
   next("kill this one");
   await bannerShows("This manager has not responded since");
   assert.ok(await page.getByLabel("More actions").isVisible());

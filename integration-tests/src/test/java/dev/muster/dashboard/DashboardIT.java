@@ -11,6 +11,7 @@ import dev.muster.cluster.Transcript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -142,6 +143,11 @@ class DashboardIT {
             after(steps, "start both", browser);
             cluster.host("start", leader);
             cluster.host("start", other);
+            // A manager that has just started may register before its dashboard listens.
+            Eventually.within(
+                    Duration.ofMinutes(2),
+                    () -> assertThat(new SwarmView(cluster).nodes(here)).allMatch(line -> line.contains("Ready")));
+            Files.writeString(steps, "both are ready\n", StandardOpenOption.APPEND);
             after(steps, "kill this one", browser);
             cluster.host("kill", here);
             after(steps, "start this one", browser);
