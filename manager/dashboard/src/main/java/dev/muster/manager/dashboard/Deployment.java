@@ -205,6 +205,7 @@ record Deployment(Calls calls) {
                 .setStack(parsed.specs())
                 .setPrune(form.has("prune"))
                 .setShowsConsequences(true)
+                .setFromEditor(true)
                 .setResolveImage(ResolveImage.CHANGED)
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .setInputs(edited.toKeep())

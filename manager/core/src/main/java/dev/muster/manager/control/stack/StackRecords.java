@@ -22,7 +22,9 @@ final class StackRecords {
      */
     static Stack keep(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {
         var name = request.getStack().getNamespace();
-        var sources = Stack.newBuilder().addAllFiles(StackTexts.bounded(request.getFilesList()));
+        var sources = Stack.newBuilder()
+                .addAllFiles(StackTexts.bounded(request.getFilesList()))
+                .setFromEditor(request.getFromEditor());
         if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
             sources.setVariables(request.getVariables());
         }
