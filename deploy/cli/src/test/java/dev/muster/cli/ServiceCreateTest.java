@@ -10,6 +10,7 @@ import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceSpec;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class ServiceCreateTest {
         --rollback-failure-action x i         => invalid --rollback-failure-action "x": expected pause, continue or rollback
         --update-order x i                    => invalid --update-order "x": expected start-first or stop-first
         --endpoint-mode x i                   => invalid --endpoint-mode "x": expected vip or dnsrr
+        --route a.test --route b.test i       => --route can be given only once: each further route is a label, muster.route.NAME=HOST
         --log-opt a=b i                       => --log-opt needs --log-driver
         --env-file gone i                     => open gone: no such file or directory
         """)
@@ -162,6 +164,17 @@ class ServiceCreateTest {
         assertThat(daemon.run("service scael web=1").err()).contains("\nDid you mean \"scale\"?\n");
         assertThat(daemon.run("service create --memory-swap 1g x").err())
                 .startsWith("--memory-swap is not supported yet\n");
+    }
+
+    @Test
+    void theRouteFlagSetsTheLabel() {
+        daemon.on(ControlCalls.createService(), CreateServiceResponse.getDefaultInstance());
+        daemon.run("service create -d --route a.test/api,port=8080 nginx");
+        assertThat(daemon.sent(ControlCalls.createService())
+                        .getSpec()
+                        .getAnnotations()
+                        .getLabelsMap())
+                .isEqualTo(Map.of("muster.route", "a.test/api,port=8080"));
     }
 
     @Test

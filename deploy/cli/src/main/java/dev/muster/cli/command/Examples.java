@@ -37,6 +37,7 @@ public final class Examples {
         muster config create web.conf ./nginx.conf
         muster config update web.conf ./nginx.conf
         muster service create --name web --replicas 3 --publish 8080:80 nginx:alpine
+        muster service create --name shop --route shop.example.com nginx:alpine
         muster service create --name db --constraint node.labels.type==database --mount type=volume,source=data,target=/var/lib/postgresql/data postgres:15
         muster service create --name api --limit-cpu 0.5 --limit-memory 128M --secret db_password myregistry.com/api:v2
         muster service logs --follow --tail 100 web

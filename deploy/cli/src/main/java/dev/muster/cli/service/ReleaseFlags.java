@@ -3,6 +3,8 @@ package dev.muster.cli.service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.Labels;
+import dev.muster.api.label.RouteLabels;
+import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import java.util.List;
@@ -12,7 +14,7 @@ final class ReleaseFlags {
     private ReleaseFlags() {}
 
     static Flags addTo(Flags flags) {
-        flags.section("Releases (an empty value removes the setting)");
+        flags.section("Route and releases (an empty value removes the setting)");
         withFlags().forEach(label -> flags.text(label.flag(), label.help() + ": " + label.example()));
         return flags;
     }
@@ -23,6 +25,10 @@ final class ReleaseFlags {
 
     /** The managers check the values. */
     static void apply(Arguments flags, ServiceSpec.Builder spec) {
+        if (flags.list(RouteLabels.LABEL.flag()).size() > 1) {
+            throw new CommandFailure(
+                    "--route can be given only once: each further route is a label, muster.route.NAME=HOST");
+        }
         for (var label : withFlags()) {
             if (!flags.has(label.flag())) {
                 continue;

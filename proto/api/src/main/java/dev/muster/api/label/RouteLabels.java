@@ -27,7 +27,8 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
                     RouteSpec.TYPE,
                     "Serve a host name over HTTPS; more routes use muster.route.NAME",
                     "shop.example.com/api,port=8080")
-            .titled(LabelTopic.ROUTES, "Route");
+            .titled(LabelTopic.ROUTES, "Route")
+            .withFlag();
 
     public static boolean isKey(String key) {
         return key.equals(LABEL.key()) || key.startsWith(LABEL.key() + ".");
