@@ -8,8 +8,18 @@ import java.util.Map;
 /** Commands of other tools, and the {@code muster} command that does the same. */
 final class CommandHints {
 
+    private static final String ADD_ROUTE = "muster service update --route HOST SERVICE"
+            + "\nIf it has a route already: muster service update --label-add muster.route.NAME=HOST SERVICE";
+
     private static final Map<String, String> INSTEAD = Map.ofEntries(
             Map.entry("up", "muster stack deploy -c FILE STACK"),
+            Map.entry("deploy", "muster stack deploy -c FILE STACK"),
+            Map.entry("backup create", "muster volume backup VOLUME, or for the cluster's state: muster swarm backup"),
+            Map.entry(
+                    "backup restore", "muster volume restore VOLUME, or for the cluster's state: muster swarm restore"),
+            Map.entry("route add", ADD_ROUTE),
+            Map.entry("route create", ADD_ROUTE),
+            Map.entry("route rm", "muster service update --label-rm muster.route[.NAME] SERVICE"),
             Map.entry("down", "muster stack rm STACK"),
             Map.entry("service restart", "muster service update --force SERVICE"),
             Map.entry("service delete", "muster service rm SERVICE"),

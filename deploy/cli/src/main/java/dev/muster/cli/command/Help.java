@@ -1,10 +1,14 @@
 package dev.muster.cli.command;
 
+import dev.muster.cli.console.LineWrap;
 import dev.muster.cli.flag.FlagModel;
 import dev.muster.cli.flag.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -27,14 +31,31 @@ final class Help {
     }
 
     String ofAll(CommandTree tree) {
-        CommandSpec spec =
-                spec(CommandTree.globalFlags(), "muster [OPTIONS] COMMAND", "Runs containers on many hosts.");
-        tree.groups().forEach((name, branch) -> spec.addSubcommand(name, named(name, branch.summary())));
-        tree.commands()
-                .forEach((name, command) ->
-                        spec.addSubcommand(name, named(name, command.get().summary())));
-        spec.usageMessage().footer("", "Run 'muster COMMAND --help' for more information on a command.");
-        return text(spec);
+        CommandSpec spec = spec(Flags.none(), "muster [OPTIONS] COMMAND", "Runs containers on many hosts.");
+        StringBuilder text = new StringBuilder(text(spec));
+        Set<String> shortForms = new TreeSet<>(tree.commands().keySet());
+        for (var section : HelpSections.ALL) {
+            CommandSpec list = spec(Flags.none(), "", "");
+            section.commands().forEach(name -> list.addSubcommand(name, named(name, summary(tree, name))));
+            text.append("\n" + section.title() + ":\n"
+                    + new CommandLine(list).getHelp().commandList());
+            section.commands().forEach(shortForms::remove);
+        }
+        text.append("\nShort forms of container and image commands, as in docker:\n");
+        LineWrap.of("  " + String.join(", ", shortForms), "  ", columns).forEach(line -> text.append(line + "\n"));
+        return text + "\nOptions:\n" + optionList(CommandTree.globalFlags())
+                + "\nRun 'muster COMMAND --help' for more information on a command.\n";
+    }
+
+    private static String summary(CommandTree tree, String name) {
+        String[] words = name.split(" ", -1);
+        var branch = tree.groups().get(words[0]);
+        if (branch == null) {
+            return Objects.requireNonNull(tree.commands().get(name)).get().summary();
+        }
+        return words.length == 1
+                ? branch.summary()
+                : branch.group().get().find(words[1]).orElseThrow().summary();
     }
 
     String ofGroup(CommandGroup group) {
