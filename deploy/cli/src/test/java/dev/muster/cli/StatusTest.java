@@ -40,6 +40,45 @@ class StatusTest {
     }
 
     @Test
+    void theEffectsOfALostNodeAreSaidOnce() {
+        health("""
+    problems { topic: NODE id: 'n2' name: 'node-2' text: 'is down' why: 'It is silent. app fails over. db is missing '
+      'tasks. db has 0 of 1 running. Its volume is there. The cluster cannot lose another manager.' }
+    problems { topic: SERVICE lost_node: 'n2' name: 'db' text: 'has 0 of 1 running' why: 'Its volume is there.' }
+    problems { topic: FAILOVER lost_node: 'n2' name: 'app' text: 'fails over' why: 'It loses writes.' }
+    problems { topic: MANAGERS lost_node: 'n2' name: 'The cluster' text: 'cannot lose another manager' }""");
+        assertThat(daemon.run("status").out()).isEqualTo("""
+    WARNING  node-2 is down
+             It is silent. db is missing tasks.
+    WARNING  db has 0 of 1 running
+             Its volume is there.
+    WARNING  app fails over
+             It loses writes.
+    WARNING  The cluster cannot lose another manager
+    """);
+    }
+
+    @Test
+    void onlyATerminalGetsWrappedLinesAndCommandsStayWhole() {
+        String why =
+                "It sends no heartbeats, and was marked as down at 10:02 UTC. Run `systemctl restart musterd` there.";
+        String script = "copy=$(ls /var/lib/muster/volumes/old | head -1); if [ -d $copy ]; then echo $copy; fi";
+        health("problems { name: 'node-2' text: 'is down' why: '" + why + "' fix: 'Check the host. If it is lost"
+                + " permanently, remove it: muster node rm --force 8f3k. Then wait.\\nTo find its data: " + script
+                + "' }");
+        assertThat(daemon.onTerminal("status", "").out()).isEqualTo("""
+    WARNING  node-2 is down
+             It sends no heartbeats, and was marked as down at 10:02 UTC. Run
+             `systemctl restart musterd` there.
+             Check the host. If it is lost permanently, remove it:
+             muster node rm --force 8f3k. Then wait.
+             To find its data:
+             %s
+    """.formatted(script));
+        assertThat(daemon.run("status").out().lines()).hasSize(4).contains("         " + why);
+    }
+
+    @Test
     void aFailoverHasALineUnlessAProblemSaysTheSame() {
         var failover =
                 "failovers { service: 'db' text: 'would not fail over' obstacle: 'Why.' past: 'New.' past: 'Old.' }";

@@ -14,6 +14,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
+import dev.muster.cli.console.LineWrap;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.AdviceLines;
@@ -27,9 +28,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code muster status}: what is wrong in the cluster, worst first. */
 public final class StatusCommand {
+    private static final String INDENT = " ".repeat("WARNING  ".length());
+
     private static final ExitCodes EXIT_CODES = ExitCodes.of(2)
             .with(0, "nothing is failing; there may be warnings")
             .with(1, "something is failing, or the managers have no majority")
@@ -71,7 +75,12 @@ public final class StatusCommand {
         }
         var health = fetch(invocation);
         if (format.isEmpty()) {
-            lines(health, invocation.now()).forEach(line -> invocation.print(ShownText.line(line)));
+            var terminal = invocation.console().terminal();
+            lines(health, invocation.now()).stream()
+                    .map(ShownText::line)
+                    .flatMap(line ->
+                            terminal.out() ? LineWrap.of(line, INDENT, terminal.columns()).stream() : Stream.of(line))
+                    .forEach(invocation::print);
         } else {
             health.getProblemsList().forEach(problem -> invocation.print(Json.compact(json(problem))));
         }
@@ -111,9 +120,8 @@ public final class StatusCommand {
             var age = Duration.between(Timestamps.instant(problem.getSince()), now);
             lines.add(problem.getSeverity() + "  " + title(problem)
                     + (problem.hasSince() ? " (for " + LetterCase.lower(DurationText.rough(age)) + ")" : ""));
-            problem.getWhy().lines().forEach(line -> lines.add("         " + line));
-            lines.addAll(
-                    AdviceLines.aligned("         ", problem.getFix().lines().toList()));
+            why(problem, health.getProblemsList()).lines().forEach(line -> lines.add(INDENT + line));
+            lines.addAll(AdviceLines.aligned(INDENT, problem.getFix().lines().toList()));
         }
         if (health.getMoreProblems() > 0) {
             lines.add("and " + health.getMoreProblems() + " more problems");
@@ -128,13 +136,13 @@ public final class StatusCommand {
         }
         for (var note : health.getNotesList()) {
             lines.addAll(
-                    ("NOTE     " + note.replace("\n", "\n         ")).lines().toList());
+                    ("NOTE     " + note.replace("\n", "\n" + INDENT)).lines().toList());
         }
         for (var address : health.getAddressesList()) {
             lines.add("ADDRESS  " + AddressCommands.sentence(address));
             address.getProblemsList().stream()
                     .filter(_ -> health.getProblemsCount() == 0)
-                    .forEach(line -> lines.add("         " + line));
+                    .forEach(line -> lines.add(INDENT + line));
         }
         if (health.getProblemsCount() == 0) {
             // For a short time after a change, an obstacle to a failover is shown but is not a problem yet.
@@ -146,6 +154,20 @@ public final class StatusCommand {
                     + ", feature level " + health.getFeatureLevel() + ".");
         }
         return lines;
+    }
+
+    /** A lost node's explanation quotes its effects, for its notification. Here, each effect has its own entry. */
+    private static String why(HealthProblem problem, List<HealthProblem> all) {
+        String why = problem.getWhy();
+        for (var effect : all) {
+            if (problem.getTopic() == HealthProblem.Topic.NODE
+                    && effect.getLostNode().equals(problem.getId())) {
+                String title = " " + title(effect) + ".";
+                why = why.replace((title + " " + effect.getWhy()).stripTrailing(), "")
+                        .replace(title, "");
+            }
+        }
+        return why;
     }
 
     /** Whether a problem of the service begins with this text. */
