@@ -45,15 +45,26 @@ public final class Completions {
 
     /** Flags whose values are object names, with the kind of object. */
     private static final Map<String, String> OBJECTS = Map.of(
-            "network", "network",
-            "network-add", "network",
-            "network-rm", "network",
-            "secret", "secret",
-            "secret-add", "secret",
-            "secret-rm", "secret",
-            "config", "config",
-            "config-add", "config",
-            "config-rm", "config");
+            "node",
+            "node",
+            "network",
+            "network",
+            "network-add",
+            "network",
+            "network-rm",
+            "network",
+            "secret",
+            "secret",
+            "secret-add",
+            "secret",
+            "secret-rm",
+            "secret",
+            "config",
+            "config",
+            "config-add",
+            "config",
+            "config-rm",
+            "config");
 
     private final CommandTree tree;
     private final ObjectNames names;
@@ -135,7 +146,14 @@ public final class Completions {
         if (current.startsWith("-")) {
             return flags(flags);
         }
-        return arguments(group, command.name(), arguments(before, flags));
+        List<String> given = arguments(before, flags);
+        if (command.isCalled("exec") && given.isEmpty()) {
+            // Slots would crowd the list, so they come after the dot.
+            return current.contains(".")
+                    ? names.ofAny("service", "slot", "running container")
+                    : names.ofAny("service", "running container");
+        }
+        return arguments(group, command.name(), given);
     }
 
     /** The word's flag, if the word is a flag that still needs its value. */
@@ -211,6 +229,14 @@ public final class Completions {
                     case 1 -> Stream.of("viewer", "responder", "deployer", "operator", "admin");
                     default -> Stream.empty();
                 };
+            case "volume backup", "volume restore", "volume promote", "volume move", "volume adopt" ->
+                given.isEmpty()
+                        ? names.ofAny("recorded volume", "mounted volume", "volume")
+                        : given.size() == 1 && Set.of("move", "adopt").contains(command)
+                                ? names.ofAny("node")
+                                : Stream.empty();
+            case "volume forget" -> names.ofAny("recorded volume").filter(name -> !given.contains(name));
+            case "backup ls" -> given.isEmpty() ? names.ofAny("recorded volume") : Stream.empty();
             case "node inspect", "node ps" -> Stream.concat(Stream.of("self"), names.of("node").stream());
             default -> {
                 boolean many = Set.of("rm", "inspect", "ps", "approve", "demote", "promote", "logout")

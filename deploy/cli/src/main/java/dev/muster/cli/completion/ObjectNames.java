@@ -11,9 +11,14 @@ import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListSharedImagesRequest;
+import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ListUsersRequest;
+import dev.muster.api.Mount;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.StorageCalls;
 import dev.muster.api.User;
+import dev.muster.api.Volume;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Daemon;
@@ -21,13 +26,21 @@ import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The names of the cluster's and the node's objects; empty if the daemon does not answer. */
 record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
 
+    private static final int MAX_SLOTS = 100;
     private static final String NAMESPACE = "com.docker.stack.namespace";
 
-    /** The names of the objects of one kind. A kind is the name of a command group. */
+    /** The names of several kinds. A worker answers for some of them only. */
+    Stream<String> ofAny(String... kinds) {
+        return Stream.of(kinds).flatMap(kind -> of(kind).stream());
+    }
+
+    /** The names of the objects of one kind. Most kinds are names of command groups. */
     List<String> of(String kind) {
         try {
             return switch (kind) {
@@ -80,20 +93,56 @@ record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
                             .stream()
                             .map(config -> config.getSpec().getAnnotations().getName())
                             .toList();
-                case "image" ->
-                    Json.read(daemon.json("/images/json")).items().stream()
-                            .flatMap(image -> image.texts("RepoTags").stream())
-                            .toList();
-                case "shared image" -> sharedImages();
-                case "volume" ->
-                    Json.read(daemon.json("/volumes")).items("Volumes").stream()
-                            .map(volume -> volume.text("Name"))
-                            .toList();
-                default -> List.of();
+                default -> ofNodes(kind);
             };
         } catch (DaemonFailure | UnreachableFailure _) {
             return List.of();
         }
+    }
+
+    /** The kinds that are stored on nodes or run there. */
+    private List<String> ofNodes(String kind) {
+        return switch (kind) {
+            case "image" ->
+                Json.read(daemon.json("/images/json")).items().stream()
+                        .flatMap(image -> image.texts("RepoTags").stream())
+                        .toList();
+            case "shared image" -> sharedImages();
+            case "volume" ->
+                Json.read(daemon.json("/volumes")).items("Volumes").stream()
+                        .map(volume -> volume.text("Name"))
+                        .toList();
+            case "recorded volume" ->
+                daemon
+                        .call(StorageCalls.listStorage(), ListStorageRequest.getDefaultInstance())
+                        .getVolumesList()
+                        .stream()
+                        .map(Volume::getId)
+                        .toList();
+            case "mounted volume" -> mountedVolumes();
+            case "slot" -> services().stream().flatMap(ObjectNames::slots).toList();
+            case "running container" ->
+                Json.read(daemon.json("/containers/json")).items().stream()
+                        .flatMap(container -> container.texts("Names").stream())
+                        .map(name -> name.replaceFirst("^/", ""))
+                        .toList();
+            default -> List.of();
+        };
+    }
+
+    private static Stream<String> slots(Service service) {
+        long replicas = Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : 0;
+        return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, replicas)).mapToObj(slot -> name(service) + "." + slot);
+    }
+
+    /** Without templates, which are no names. */
+    private List<String> mountedVolumes() {
+        return services().stream()
+                .flatMap(service -> service.getSpec().getTask().getContainer().getMountsList().stream())
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME)
+                .map(Mount::getSource)
+                .filter(name -> !name.isEmpty() && !name.contains("{{"))
+                .toList();
     }
 
     private List<String> sharedImages() {

@@ -7,12 +7,16 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListStorageResponse;
+import dev.muster.api.Mount;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.Volume;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.console.Console.Terminal;
@@ -33,6 +37,12 @@ class CompletionsTest {
 
     @BeforeEach
     void objects() {
+        daemon.json("/containers/json", "[{\"Names\":[\"/alone\"]}]");
+        daemon.on(
+                StorageCalls.listStorage(),
+                ListStorageResponse.newBuilder()
+                        .addVolumes(Volume.newBuilder().setId("far"))
+                        .build());
         daemon.json("/volumes", "{\"Volumes\":[{\"Name\":\"data\"}]}");
         daemon.on(
                 ControlCalls.listServices(),
@@ -57,9 +67,18 @@ class CompletionsTest {
 
     private static Service service(String name, String stack) {
         var annotations = Annotations.newBuilder().setName(name).putLabels("com.docker.stack.namespace", stack);
-        return Service.newBuilder()
-                .setSpec(ServiceSpec.newBuilder().setAnnotations(annotations))
-                .build();
+        var spec = ServiceSpec.newBuilder().setAnnotations(annotations);
+        if (name.equals("s_web")) {
+            spec.getReplicatedBuilder().setReplicas(2);
+        }
+        for (String volume : List.of("mounted", "data-{{.Task.Slot}}")) {
+            spec.getTaskBuilder()
+                    .getContainerBuilder()
+                    .addMountsBuilder()
+                    .setType(Mount.Type.VOLUME)
+                    .setSource(volume);
+        }
+        return Service.newBuilder().setSpec(spec).build();
     }
 
     private List<String> complete(String host, String line) {
@@ -95,6 +114,17 @@ class CompletionsTest {
         swarm join-token |worker,manager
         secret create name |__files
         volume rm |data
+        volume restore |far,mounted,data
+        volume move -d f|far
+        volume move far |node-1
+        volume backup --node |node-1
+        volume forget far |
+        backup ls |far
+        exec |s_web,s_api,alone
+        exec -it -u root s_w|s_web
+        container exec s_web.|s_web.1,s_web.2
+        exec s_api.|s_api.1
+        exec s_web |
         completion |bash,zsh
         service bogus |
         """)
