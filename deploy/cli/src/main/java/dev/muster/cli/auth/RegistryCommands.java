@@ -1,5 +1,6 @@
 package dev.muster.cli.auth;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListRegistryLoginsRequest;
@@ -99,13 +100,18 @@ public final class RegistryCommands {
     private static Row row(ClusterLogin login, Instant now) {
         var status = login.getStatus();
         return Row.of(
-                "Registry", login.getId(),
-                "User", login.getUsername(),
-                "Helper", login.getHelper(),
-                "LastSuccess", status.hasSucceededAt() ? RelativeTime.ago(status.getSucceededAt(), now) : "never",
-                "LastError",
-                        status.getError().isEmpty()
-                                ? ""
-                                : RelativeTime.ago(status.getCheckedAt(), now) + ": " + status.getError());
+                        "Registry", login.getId(),
+                        "User", login.getUsername(),
+                        "Helper", login.getHelper(),
+                        "LastSuccess",
+                                status.hasSucceededAt() ? RelativeTime.ago(status.getSucceededAt(), now) : "never",
+                        "LastError",
+                                status.getError().isEmpty()
+                                        ? ""
+                                        : RelativeTime.ago(status.getCheckedAt(), now) + ": " + status.getError())
+                .time("LastSuccess", status.getSucceededAt())
+                .time(
+                        "LastError",
+                        status.getError().isEmpty() ? Timestamp.getDefaultInstance() : status.getCheckedAt());
     }
 }

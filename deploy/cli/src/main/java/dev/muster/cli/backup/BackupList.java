@@ -1,8 +1,10 @@
 package dev.muster.cli.backup;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -59,41 +61,28 @@ final class BackupList {
 
     private static Stream<Row> rows(Volume volume) {
         var failure = volume.getBackupFailure();
+        var failed = row(volume, failure.getAt(), failure.getNode(), 0)
+                .with("Size", "")
+                .with("Snapshot", "")
+                .with("Result", "failed: " + ShownText.line(failure.getMessage()));
         return Stream.concat(
-                volume.getBackupsList().stream()
-                        .map(backup -> Row.of(
-                                "Volume",
-                                volume.getId(),
-                                "Time",
-                                StorageOperations.time(backup.getAt()),
-                                "Node",
-                                backup.getNode(),
-                                "Size",
-                                backup.getBytes() == 0 ? "unknown" : SizeText.onDisk(backup.getBytes()),
-                                "Snapshot",
-                                backup.getSnapshot()
-                                        .substring(
-                                                0,
-                                                Math.min(
-                                                        SHORT_ID,
-                                                        backup.getSnapshot().length())),
-                                "Result",
-                                backup.getWarning().isEmpty()
-                                        ? "ok"
-                                        : "ok, but " + ShownText.line(backup.getWarning()))),
-                Stream.of(Row.of(
-                                "Volume",
-                                volume.getId(),
-                                "Time",
-                                StorageOperations.time(failure.getAt()),
-                                "Node",
-                                failure.getNode(),
-                                "Size",
-                                "",
-                                "Snapshot",
-                                "",
-                                "Result",
-                                "failed: " + ShownText.line(failure.getMessage())))
-                        .filter(_ -> volume.hasBackupFailure()));
+                volume.getBackupsList().stream().map(backup -> row(volume, backup)),
+                Stream.of(failed).filter(_ -> volume.hasBackupFailure()));
+    }
+
+    private static Row row(Volume volume, VolumeBackup backup) {
+        String snapshot = backup.getSnapshot();
+        return row(volume, backup.getAt(), backup.getNode(), backup.getBytes())
+                .with("Size", backup.getBytes() == 0 ? "unknown" : SizeText.onDisk(backup.getBytes()))
+                .with("Snapshot", snapshot.substring(0, Math.min(SHORT_ID, snapshot.length())))
+                .with(
+                        "Result",
+                        backup.getWarning().isEmpty() ? "ok" : "ok, but " + ShownText.line(backup.getWarning()));
+    }
+
+    private static Row row(Volume volume, Timestamp at, String node, long bytes) {
+        return Row.of("Volume", volume.getId(), "Time", StorageOperations.time(at), "Node", node)
+                .time("Time", at)
+                .number("Size", bytes != 0, bytes);
     }
 }

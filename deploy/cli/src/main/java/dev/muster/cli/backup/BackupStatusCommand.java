@@ -1,10 +1,12 @@
 package dev.muster.cli.backup;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.CopyStatus;
 import dev.muster.api.FailoverStatus;
 import dev.muster.api.GetBackupStatusRequest;
 import dev.muster.api.ShownText;
 import dev.muster.api.StorageCalls;
+import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -61,6 +63,13 @@ final class BackupStatusCommand {
         }
     }
 
+    /** A copy that is current has the data of this moment. */
+    private static Timestamp otherHostAt(CopyStatus status, Instant now) {
+        return status.getOtherNode().isEmpty() || status.hasOtherNodeAt()
+                ? status.getOtherNodeAt()
+                : Timestamps.of(now);
+    }
+
     private static Row row(CopyStatus status, List<FailoverStatus> failovers, Instant now) {
         var failover = failovers.stream()
                 .filter(one -> status.getServicesList().contains(one.getService())
@@ -69,14 +78,17 @@ final class BackupStatusCommand {
                 .collect(Collectors.joining(" "));
         var age = status.hasOtherNodeAt() ? RelativeTime.ago(status.getOtherNodeAt(), now) : "current";
         return Row.of(
-                "Name", ShownText.line(status.getName()),
-                "Services", String.join(", ", status.getServicesList()),
-                "Node", status.getNode(),
-                "OtherHost", status.getOtherNode().isEmpty() ? "none" : status.getOtherNode() + ", " + age,
-                "Outside", status.hasOutsideAt() ? RelativeTime.ago(status.getOutsideAt(), now) : "none",
-                "Failover", ShownText.line(failover),
-                "Notes",
-                        ShownText.line(Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
-                                .collect(Collectors.joining("; "))));
+                        "Name", ShownText.line(status.getName()),
+                        "Services", String.join(", ", status.getServicesList()),
+                        "Node", status.getNode(),
+                        "OtherHost", status.getOtherNode().isEmpty() ? "none" : status.getOtherNode() + ", " + age,
+                        "Outside", status.hasOutsideAt() ? RelativeTime.ago(status.getOutsideAt(), now) : "none",
+                        "Failover", ShownText.line(failover),
+                        "Notes",
+                                ShownText.line(
+                                        Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream())
+                                                .collect(Collectors.joining("; "))))
+                .time("OtherHost", otherHostAt(status, now))
+                .time("Outside", status.getOutsideAt());
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.cli.backup;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.BackupTarget;
 import dev.muster.api.GetBackupTargetRequest;
 import dev.muster.api.RemoveBackupTargetRequest;
 import dev.muster.api.SetBackupTargetRequest;
@@ -11,13 +12,24 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.StorageProgress;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** {@code backup target}. */
 final class TargetCommand {
+    private static final Listing LISTING = Listing.columns("Address", "StateSent=STATE SENT", "Pruned", "Checked");
+    private static final String PLAIN = """
+        Address:     {{.Address}}
+        State sent:  {{.StateSent}}
+        Pruned:      {{.Pruned}}
+        Checked:     {{.Checked}}""";
+
     private TargetCommand() {}
 
     static Command command() {
@@ -32,11 +44,16 @@ final class TargetCommand {
     private static Flags flags() {
         return Consent.addTo(new Flags())
                 .text("credentials", "secret", "", "Secret with KEY=VALUE lines, such as AWS_ACCESS_KEY_ID")
+                .format()
                 .bool("password-stdin", "Read the two passwords from standard input, to use existing backups")
                 .bool("rm", "Stop making backups; existing backups are kept");
     }
 
     private static void run(Invocation invocation) {
+        if (invocation.has("format")
+                && (invocation.is("rm") || !invocation.operands().isEmpty())) {
+            throw new CommandFailure("--format is only for showing the target");
+        }
         if (!invocation.operands().isEmpty()) {
             if (invocation.is("rm")) {
                 throw new CommandFailure("--rm cannot be combined with an address");
@@ -90,16 +107,31 @@ final class TargetCommand {
 
     private static void show(Invocation invocation) {
         var response = invocation.call(StorageCalls.getBackupTarget(), GetBackupTargetRequest.getDefaultInstance());
+        boolean plain = invocation.text("format").isEmpty();
         if (!response.hasTarget()) {
-            invocation.print("The cluster has no backup target. Set one with: muster backup target ADDRESS");
+            Consumer<String> say = plain ? invocation::print : invocation::warn;
+            say.accept("The cluster has no backup target. Set one with: muster backup target ADDRESS");
             return;
         }
-        var target = response.getTarget();
-        var now = invocation.now();
-        invocation.print("Address:     " + target.getAddress());
-        invocation.print("State sent:  " + outcome(target.getStateSentAt(), target.getStateFailure(), now));
-        invocation.print("Pruned:      " + outcome(target.getPrunedAt(), target.getPruneFailure(), now));
-        invocation.print("Checked:     " + outcome(target.getCheckedAt(), StorageFailure.getDefaultInstance(), now));
+        var row = row(response.getTarget(), invocation.now());
+        LISTING.print(invocation.console(), plain ? PLAIN : invocation.text("format"), List.of(row));
+    }
+
+    private static Row row(BackupTarget target, Instant now) {
+        return Row.of(
+                        "Address",
+                        target.getAddress(),
+                        "StateSent",
+                        outcome(target.getStateSentAt(), target.getStateFailure(), now),
+                        "Pruned",
+                        outcome(target.getPrunedAt(), target.getPruneFailure(), now),
+                        "Checked",
+                        outcome(target.getCheckedAt(), StorageFailure.getDefaultInstance(), now))
+                .time("StateSent", target.getStateSentAt())
+                .time("StateFailed", target.getStateFailure().getAt())
+                .time("Pruned", target.getPrunedAt())
+                .time("PruneFailed", target.getPruneFailure().getAt())
+                .time("Checked", target.getCheckedAt());
     }
 
     private static String outcome(Timestamp done, StorageFailure failure, Instant now) {

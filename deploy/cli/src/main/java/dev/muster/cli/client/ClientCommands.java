@@ -113,10 +113,12 @@ public final class ClientCommands {
 
     private static Row row(ApiClient client, Instant now) {
         return Row.of(
-                "Name", client.getName(),
-                "Role", client.getRole(),
-                "CreatedAt", RelativeTime.ago(client.getCreatedAt(), now),
-                "Expires", end(Duration.between(now, expiry(client))));
+                        "Name", client.getName(),
+                        "Role", client.getRole(),
+                        "CreatedAt", RelativeTime.ago(client.getCreatedAt(), now),
+                        "Expires", end(Duration.between(now, expiry(client))))
+                .time("CreatedAt", client.getCreatedAt())
+                .time("Expires", client.getExpiresAt());
     }
 
     private static String end(Duration left) {

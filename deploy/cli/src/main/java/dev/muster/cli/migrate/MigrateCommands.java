@@ -17,7 +17,9 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.object.Payload;
+import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Table;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.rpc.Call;
@@ -69,7 +71,12 @@ public final class MigrateCommands {
                                                 "force",
                                                 "Only forget the migration, even in the middle of a step, and leave Docker as it is")),
                         MigrateCommands::finish),
-                Command.withExitCode("status", "", "Show the step of each group", Flags::none, MigrateCommands::status)
+                Command.withExitCode(
+                                "status",
+                                "[OPTIONS]",
+                                "Show the step of each group",
+                                () -> new Flags().format(),
+                                MigrateCommands::status)
                         .exits(ExitCodes.of(1).with(1, "A group has a failure or a warning, or an error occurred")));
     }
 
@@ -255,15 +262,25 @@ public final class MigrateCommands {
 
     private static int status(Invocation invocation) {
         List<Migration> groups = Steps.list(invocation);
-        var table = new Table().row(List.of("GROUP", "STEP", "SINCE"));
-        for (Migration group : groups) {
-            table.row(List.of(
-                    ShownText.line(group.getId()),
-                    Steps.words(group.getStep()),
-                    RelativeTime.ago(group.getSince(), invocation.now())));
+        Listing.columns("Group", "Step", "Since")
+                .print(
+                        invocation,
+                        groups,
+                        group -> Row.of(
+                                        "Group",
+                                        group.getId(),
+                                        "Step",
+                                        Steps.words(group.getStep()),
+                                        "Since",
+                                        RelativeTime.ago(group.getSince(), invocation.now()))
+                                .with("Waiting", group.getWaiting())
+                                .with("Failure", group.getFailure())
+                                .with("Warning", group.getWarning())
+                                .with("Unwatched", group.getUnwatched())
+                                .time("Since", group.getSince()));
+        if (invocation.text("format").isEmpty()) {
+            groups.stream().flatMap(Steps::details).forEach(detail -> invocation.print("\n" + detail));
         }
-        invocation.console().out().print(table.render());
-        groups.stream().flatMap(Steps::details).forEach(detail -> invocation.print("\n" + detail));
         return groups.stream()
                         .allMatch(group -> group.getFailure().isEmpty()
                                 && group.getWarning().isEmpty()

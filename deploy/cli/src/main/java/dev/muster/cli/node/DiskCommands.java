@@ -13,7 +13,6 @@ import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Prune;
 import dev.muster.cli.output.Row;
 import dev.muster.host.SizeText;
-import java.util.List;
 
 /** {@code muster node df} and {@code muster node prune}: the disk of any node, through a manager. */
 final class DiskCommands {
@@ -25,13 +24,16 @@ final class DiskCommands {
         var request =
                 NodeContentsRequest.newBuilder().setNode(invocation.operands().getFirst());
         var contents = invocation.call(ControlCalls.nodeContents(), request.build());
-        print(invocation, contents.getItemsList());
+        ITEMS.print(invocation, contents.getItemsList(), DiskCommands::row);
         int more = contents.getContainers().getCount()
                 + contents.getImages().getCount()
                 + contents.getVolumes().getCount()
                 - contents.getItemsCount();
         if (more > 0) {
             invocation.warn(more + " smaller items are not listed");
+        }
+        if (!invocation.text("format").isEmpty()) {
+            return;
         }
         invocation.print(
                 "\nContainers " + SizeText.onDisk(contents.getContainers().getBytes())
@@ -40,21 +42,17 @@ final class DiskCommands {
                         + ", free " + SizeText.onDisk(contents.getFreeBytes()));
     }
 
-    private static void print(Invocation invocation, List<NodeItem> items) {
-        ITEMS.print(
-                invocation.console(), "", items.stream().map(DiskCommands::row).toList());
-    }
-
     private static Row row(NodeItem item) {
         return Row.of(
-                "Type",
-                NodeItems.kind(item),
-                "Name",
-                item.getName(),
-                "Size",
-                item.hasBytes() ? SizeText.onDisk(item.getBytes()) : "N/A",
-                "Use",
-                item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item));
+                        "Type",
+                        NodeItems.kind(item),
+                        "Name",
+                        item.getName(),
+                        "Size",
+                        item.hasBytes() ? SizeText.onDisk(item.getBytes()) : "N/A",
+                        "Use",
+                        item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item))
+                .number("Size", item.hasBytes(), item.getBytes());
     }
 
     static Flags pruneFlags() {
@@ -80,7 +78,10 @@ final class DiskCommands {
             invocation.print("Nothing to remove");
             return 0;
         }
-        print(invocation, plan.getItemsList());
+        ITEMS.print(
+                invocation.console(),
+                "",
+                plan.getItemsList().stream().map(DiskCommands::row).toList());
         invocation.print("\nReclaimable space: " + SizeText.onDisk(plan.getBytes()));
         if (plan.getMore() > 0) {
             invocation.warn(plan.getMore() + " more items are unused: prune again afterwards");

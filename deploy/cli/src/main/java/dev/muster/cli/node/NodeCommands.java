@@ -65,7 +65,11 @@ public final class NodeCommands {
                         NodeCommands::approve),
                 Command.of("demote", "NODE [NODE...]", "Demote managers to workers", Flags::none, RoleCommands::demote),
                 Command.of(
-                        "df", "NODE", "List a node's containers, images and volumes", Flags::none, DiskCommands::list),
+                        "df",
+                        "[OPTIONS] NODE",
+                        "List a node's containers, images and volumes",
+                        () -> new Flags().format(),
+                        DiskCommands::list),
                 Command.of(
                         "inspect",
                         "[OPTIONS] self|NODE [NODE...]",

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +89,7 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
         }
         if (unescaped.strip().equals("json")) {
             StringBuilder lines = new StringBuilder();
-            rows.forEach(row ->
-                    lines.append(Json.compact(new TreeMap<>(row.values()))).append('\n'));
+            rows.forEach(row -> lines.append(Json.compact(row.json())).append('\n'));
             return lines.toString();
         }
         if (unescaped.startsWith(TABLE + " ") || unescaped.startsWith(TABLE + "\t")) {

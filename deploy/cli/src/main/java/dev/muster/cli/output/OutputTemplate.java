@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class OutputTemplate {
 
     private static final Map<String, TemplateFunction> FUNCTIONS = Map.of(
-            "json",
-                    TemplateFunction.of(
-                            1, values -> Json.compact(DockerTypes.isNil(values.getFirst()) ? null : values.getFirst())),
+            "json", TemplateFunction.of(1, values -> json(values.getFirst())),
             "lower", TemplateFunction.of(1, values -> LetterCase.lower(text(values, 0))),
             "upper", TemplateFunction.of(1, values -> LetterCase.upper(text(values, 0))),
             "title", TemplateFunction.of(1, values -> title(text(values, 0))),
@@ -39,6 +37,10 @@ final class OutputTemplate {
         } catch (TemplateFailure failure) {
             throw new TemplateFailure("template parsing error: " + failure.getMessage());
         }
+    }
+
+    private static String json(@Nullable Object value) {
+        return Json.compact(value instanceof Row row ? row.json() : DockerTypes.isNil(value) ? null : value);
     }
 
     private static String text(List<@Nullable Object> values, int index) {

@@ -76,17 +76,24 @@ public final class RouteCommands {
     private static Row row(RouteStatus status) {
         var route = status.getRoute();
         return Row.of(
-                "Route", address(status),
-                "Service", service(route),
-                "Tasks", route.getRedirect().isEmpty() ? status.getReadyTasks() + "/" + status.getDesiredTasks() : "-",
-                "Certificate", status.getCertificate(),
-                "URL", status.getUrl(),
-                "Expires",
-                        status.hasExpiresAt()
-                                ? Timestamps.instant(status.getExpiresAt()).toString()
-                                : "",
-                "Works", status.getWorks(),
-                "Problems", String.join("; ", status.getProblemsList()));
+                        "Route", address(status),
+                        "Service", service(route),
+                        "Tasks",
+                                route.getRedirect().isEmpty()
+                                        ? status.getReadyTasks() + "/" + status.getDesiredTasks()
+                                        : "-",
+                        "Certificate", status.getCertificate(),
+                        "URL", status.getUrl(),
+                        "Expires",
+                                status.hasExpiresAt()
+                                        ? Timestamps.instant(status.getExpiresAt())
+                                                .toString()
+                                        : "",
+                        "Works", status.getWorks(),
+                        "Problems", String.join("; ", status.getProblemsList()))
+                .number("Tasks", route.getRedirect().isEmpty(), status.getReadyTasks())
+                .number("DesiredTasks", route.getRedirect().isEmpty(), status.getDesiredTasks())
+                .time("Expires", status.getExpiresAt());
     }
 
     private static String service(Route route) {

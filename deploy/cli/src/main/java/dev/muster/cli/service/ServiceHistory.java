@@ -52,7 +52,17 @@ final class ServiceHistory {
         var versions = invocation.call(ControlCalls.serviceHistory(), request).getVersionsList();
         Instant now = invocation.now();
         if (invocation.has("format")) {
-            LISTING.print(invocation, versions, version -> row(version, now));
+            // A script expects a revision on each line. Skipped runs have none, so all runs go with the current one.
+            var runs = JobRuns.isScheduled(service) ? ServiceRuns.rows(invocation, service) : List.<Row>of();
+            LISTING.print(
+                    invocation,
+                    versions,
+                    version -> row(version, now)
+                            .with(
+                                    "Runs",
+                                    version.getCurrent()
+                                            ? runs.stream().map(Row::json).toList()
+                                            : List.of()));
             return;
         }
         for (ServiceVersion version : versions) {
@@ -81,17 +91,20 @@ final class ServiceHistory {
 
     private static Row row(ServiceVersion version, Instant now) {
         return Row.of(
-                "Revision",
-                Long.toUnsignedString(version.getRevision()),
-                "CreatedAt",
-                RelativeTime.ago(version.getCreatedAt(), now),
-                "User",
-                version.getActor().getName(),
-                "From",
-                version.getActor().getAddress(),
-                "Rejected",
-                ReleaseText.rejection(version),
-                "Changes",
-                String.join("; ", changes(version)));
+                        "Revision",
+                        Long.toUnsignedString(version.getRevision()),
+                        "CreatedAt",
+                        RelativeTime.ago(version.getCreatedAt(), now),
+                        "User",
+                        version.getActor().getName(),
+                        "From",
+                        version.getActor().getAddress(),
+                        "Rejected",
+                        ReleaseText.rejection(version),
+                        "Changes",
+                        String.join("; ", changes(version)))
+                .with("Current", version.getCurrent())
+                .number("Revision", version.getRevision())
+                .time("CreatedAt", version.getCreatedAt());
     }
 }

@@ -66,11 +66,14 @@ final class ServiceRuns {
         if (!JobRuns.isScheduled(job)) {
             throw new CommandFailure("only a job with a schedule keeps the results of its runs");
         }
+        LISTING.print(invocation.console(), invocation.text("format"), rows(invocation, job));
+    }
+
+    static List<Row> rows(Invocation invocation, Service job) {
         var tasks = tasks(invocation, job);
-        LISTING.print(
-                invocation,
-                JobRuns.newestFirst(job),
-                run -> row(run, KeptRuns.tasks(run, tasks).size(), invocation.now()));
+        return JobRuns.newestFirst(job).stream()
+                .map(run -> row(run, KeptRuns.tasks(run, tasks).size(), invocation.now()))
+                .toList();
     }
 
     /** The logs of one run. */
@@ -113,21 +116,28 @@ final class ServiceRuns {
                 Timestamps.instant(run.getStartedAt()), run.hasEndedAt() ? Timestamps.instant(run.getEndedAt()) : now);
         String asked = run.getUser().isEmpty() ? "on request" : "by " + run.getUser();
         return Row.of(
-                "Run",
-                started ? Long.toString(run.getIteration()) : "",
-                "Due",
-                run.hasDueAt() ? Timestamps.instant(run.getDueAt()).toString() : asked,
-                "Started",
-                RelativeTime.ago(run.getStartedAt(), now),
-                "Duration",
-                started ? DurationText.compact(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
-                "Revision",
-                started ? Long.toString(run.getRevision()) : "",
-                "Result",
-                JobRuns.result(run),
-                "Logs",
-                !started ? "" : tasks == 0 ? "none" : tasks + (tasks == 1 ? " task" : " tasks"),
-                "Message",
-                ShownText.line(run.getMessage()));
+                        "Run",
+                        started ? Long.toString(run.getIteration()) : "",
+                        "Due",
+                        run.hasDueAt() ? Timestamps.instant(run.getDueAt()).toString() : asked,
+                        "Started",
+                        RelativeTime.ago(run.getStartedAt(), now),
+                        "Duration",
+                        started ? DurationText.compact(Duration.ofSeconds(Math.max(0, took.toSeconds()))) : "",
+                        "Revision",
+                        started ? Long.toString(run.getRevision()) : "",
+                        "Result",
+                        JobRuns.result(run),
+                        "Logs",
+                        !started ? "" : tasks == 0 ? "none" : tasks + (tasks == 1 ? " task" : " tasks"),
+                        "Message",
+                        ShownText.line(run.getMessage()))
+                .number("Run", started, run.getIteration())
+                .time("Due", run.getDueAt())
+                .time("Started", run.getStartedAt())
+                .time("Ended", run.getEndedAt())
+                .number("Duration", started, Math.max(0, took.toSeconds()))
+                .number("Revision", started, run.getRevision())
+                .number("Logs", started, tasks);
     }
 }

@@ -122,21 +122,27 @@ public final class SharedList {
                 entry.getServicesList().stream(),
                 entry.getKeptForList().stream().map(name -> name + " (rollback)"));
         String state = image.getHoldersCount() == 0 ? " (lost)" : entry.getCopies() == 0 ? " (unavailable)" : "";
+        long bytes = image.getBlobsList().stream().mapToLong(Blob::getSize).sum();
         return Row.of(
-                "Name", line.name(),
-                "Repository", line.reference().map(ImageReference::familiarName).orElse(NONE),
-                "Tag", line.reference().flatMap(ImageReference::tag).orElse(NONE),
-                "ID", whole ? digest : Words.shortId(digest.substring(digest.indexOf(':') + 1)),
-                "Digest", digest,
-                "Platforms", platforms.collect(Collectors.joining(",")),
-                "Size",
-                        SizeText.onDisk(image.getBlobsList().stream()
-                                .mapToLong(Blob::getSize)
-                                .sum()),
-                "SharedSince", RelativeTime.ago(line.sharedAt(), invocation.now()),
-                "SharedAt", RelativeTime.stamp(line.sharedAt()),
-                "SharedBy", line.shared().getSharedBy(),
-                "Copies", entry.getCopies() + "/" + managers + state,
-                "UsedBy", users.collect(Collectors.joining(", ")));
+                        "Name", line.name(),
+                        "Repository",
+                                line.reference()
+                                        .map(ImageReference::familiarName)
+                                        .orElse(NONE),
+                        "Tag", line.reference().flatMap(ImageReference::tag).orElse(NONE),
+                        "ID", whole ? digest : Words.shortId(digest.substring(digest.indexOf(':') + 1)),
+                        "Digest", digest,
+                        "Platforms", platforms.collect(Collectors.joining(",")),
+                        "Size", SizeText.onDisk(bytes),
+                        "SharedSince", RelativeTime.ago(line.sharedAt(), invocation.now()),
+                        "SharedAt", RelativeTime.stamp(line.sharedAt()),
+                        "SharedBy", line.shared().getSharedBy(),
+                        "Copies", entry.getCopies() + "/" + managers + state,
+                        "UsedBy", users.collect(Collectors.joining(", ")))
+                .number("Size", bytes)
+                .time("SharedAt", line.sharedAt())
+                .time("SharedSince", line.sharedAt())
+                .number("Copies", entry.getCopies())
+                .number("Managers", managers);
     }
 }

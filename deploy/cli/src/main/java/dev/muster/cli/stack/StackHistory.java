@@ -47,20 +47,22 @@ final class StackHistory {
 
     private static Row row(DeployRecord deploy, Instant now) {
         return Row.of(
-                "Number",
-                Long.toString(deploy.getNumber()),
-                "CreatedAt",
-                RelativeTime.ago(deploy.getMeta().getCreatedAt(), now),
-                "User",
-                deploy.getActor().getName(),
-                "Commit",
-                FollowCalls.shortCommit(deploy.getCommit()),
-                "Result",
-                ReleaseText.result(deploy),
-                "Detail",
-                deploy.getDetail(),
-                "Changes",
-                ReleaseText.changes(deploy));
+                        "Number",
+                        Long.toString(deploy.getNumber()),
+                        "CreatedAt",
+                        RelativeTime.ago(deploy.getMeta().getCreatedAt(), now),
+                        "User",
+                        deploy.getActor().getName(),
+                        "Commit",
+                        FollowCalls.shortCommit(deploy.getCommit()),
+                        "Result",
+                        ReleaseText.result(deploy),
+                        "Detail",
+                        deploy.getDetail(),
+                        "Changes",
+                        ReleaseText.changes(deploy))
+                .number("Number", deploy.getNumber())
+                .time("CreatedAt", deploy.getMeta().getCreatedAt());
     }
 
     static Flags rollbackFlags() {

@@ -45,15 +45,16 @@ public final class AuditCommand {
 
     private static Row row(AuditEntry entry) {
         return Row.of(
-                "Time",
-                        RelativeTime.stamp(entry.getMeta().getCreatedAt().toBuilder()
-                                .clearNanos()
-                                .build()),
-                "User", entry.getActor().getName(),
-                "From", AuditText.from(entry),
-                "Action", entry.getAction(),
-                "Object", AuditText.objects(entry),
-                "Result", AuditText.result(entry),
-                "Detail", entry.getDetail());
+                        "Time",
+                                RelativeTime.stamp(entry.getMeta().getCreatedAt().toBuilder()
+                                        .clearNanos()
+                                        .build()),
+                        "User", entry.getActor().getName(),
+                        "From", AuditText.from(entry),
+                        "Action", entry.getAction(),
+                        "Object", AuditText.objects(entry),
+                        "Result", AuditText.result(entry),
+                        "Detail", entry.getDetail())
+                .time("Time", entry.getMeta().getCreatedAt());
     }
 }

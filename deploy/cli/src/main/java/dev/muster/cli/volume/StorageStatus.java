@@ -3,6 +3,7 @@ package dev.muster.cli.volume;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.ShownText;
 import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** {@code muster volume status}: the records of volumes, and the operations that are under way. */
 final class StorageStatus {
@@ -44,23 +46,29 @@ final class StorageStatus {
             invocation.print(clauses.getFirst());
             AdviceLines.aligned("  ", clauses.subList(1, clauses.size())).forEach(invocation::print);
         }
-        var operations = storage.getOperationsList().stream()
-                .filter(one -> !StorageOperations.ended(one)
-                        || Timestamps.instant(one.getStepAt()).plus(RECENT).isAfter(now))
-                .map(one -> Row.of(
-                        "ID",
-                        one.getId(),
-                        "Title",
-                        StorageOperations.title(one, id -> storage.getHostnamesOrDefault(id, id)),
-                        "Since",
-                        RelativeTime.ago(one.getStepAt(), now),
-                        "Status",
-                        ShownText.line(StorageOperations.status(one))))
-                .toList();
+        var operations = operations(storage, now, _ -> true);
         if (!operations.isEmpty()) {
             invocation.print("");
             OPERATIONS.print(invocation.console(), "", operations);
         }
+    }
+
+    private static List<Row> operations(ListStorageResponse storage, Instant now, Predicate<StorageOperation> wanted) {
+        return storage.getOperationsList().stream()
+                .filter(one -> !StorageOperations.ended(one)
+                        || Timestamps.instant(one.getStepAt()).plus(RECENT).isAfter(now))
+                .filter(wanted)
+                .map(one -> Row.of(
+                                "ID",
+                                one.getId(),
+                                "Title",
+                                StorageOperations.title(one, id -> storage.getHostnamesOrDefault(id, id)),
+                                "Since",
+                                RelativeTime.ago(one.getStepAt(), now),
+                                "Status",
+                                ShownText.line(StorageOperations.status(one)))
+                        .time("Since", one.getStepAt()))
+                .toList();
     }
 
     /** The cause, and then each way out. An error in parentheses stays whole. */
@@ -70,21 +78,35 @@ final class StorageStatus {
 
     /** @param brief whether the ways out are printed below the table */
     private static Row row(ListStorageResponse storage, Volume volume, Instant now, boolean brief) {
+        var operations = operations(
+                storage,
+                now,
+                one -> one.getVolumesList().stream()
+                        .anyMatch(work -> work.getId().equals(volume.getId())));
         return Row.of(
-                "Name",
-                volume.getId(),
-                "Node",
-                volume.getHome().isEmpty() ? "(no data)" : node(storage, volume.getHome(), volume.getHomeName()),
-                "Backup",
-                StorageOperations.lastBackup(volume)
-                        .map(last -> RelativeTime.ago(last.getAt(), now))
-                        .orElse(""),
-                "Standby",
-                volume.hasStandby()
-                        ? copy(storage, volume.getStandby(), now)
-                        : volume.hasOldCopy() ? copy(storage, volume.getOldCopy(), now) + " (old copy)" : "",
-                "Problem",
-                ShownText.line(String.join("; ", problems(storage, volume, brief))));
+                        "Name",
+                        volume.getId(),
+                        "Node",
+                        volume.getHome().isEmpty()
+                                ? "(no data)"
+                                : node(storage, volume.getHome(), volume.getHomeName()),
+                        "Backup",
+                        StorageOperations.lastBackup(volume)
+                                .map(last -> RelativeTime.ago(last.getAt(), now))
+                                .orElse(""),
+                        "Standby",
+                        volume.hasStandby()
+                                ? copy(storage, volume.getStandby(), now)
+                                : volume.hasOldCopy() ? copy(storage, volume.getOldCopy(), now) + " (old copy)" : "",
+                        "Problem",
+                        ShownText.line(String.join("; ", problems(storage, volume, brief))))
+                .with("Operations", operations.stream().map(Row::json).toList())
+                .time(
+                        "Backup",
+                        StorageOperations.lastBackup(volume)
+                                .orElse(VolumeBackup.getDefaultInstance())
+                                .getAt())
+                .time("Standby", (volume.hasStandby() ? volume.getStandby() : volume.getOldCopy()).getAt());
     }
 
     private static String copy(ListStorageResponse storage, StandbyCopy copy, Instant now) {
