@@ -122,7 +122,7 @@ public final class YamlWriter {
         });
     }
 
-    private static String scalar(String string) {
+    static String scalar(String string) {
         if (!string.isEmpty() && !PLAIN.matcher(string).matches()) {
             return quoted(string);
         }
@@ -153,7 +153,7 @@ public final class YamlWriter {
                 && !string.startsWith("...");
     }
 
-    private static String quoted(String string) {
+    static String quoted(String string) {
         StringBuilder quoted = new StringBuilder("\"");
         string.codePoints().forEach(point -> {
             switch (point) {
