@@ -32,7 +32,7 @@ step("a route replaces the published ports, and answers with a certificate of th
   await follow("Change the ports of myapp_web", routes);
   for (const name of ["port 80:80", "port 443:443"]) await press("Remove", main.getByRole("group", { name }));
   await updateAtOnce();
-  await plan.getByText("The next deploy of myapp will undo this.").waitFor();
+  await plan.locator("[data-part=file] ins", { hasText: `muster.route: ${HOST}` }).waitFor();
   await save("/services/myapp_web");
 
   await eventually(rows);

@@ -24,17 +24,28 @@
   <h3>What happens when you save</h3>
   @template.consequences(effects = plan.effects())
 </div>
-@for(var stack : plan.stacks())
-  <p class="tint warn">
-    <b>The next deploy of ${stack} will undo this.</b> To keep it, make the changes below in
-    <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
-  </p>
-@endfor
-@if(!plan.lines().isEmpty())
-  <details data-part="lines" open>
-    <summary>Lines for the stack file</summary>
-    @template.command(text = plan.lines())
-  </details>
+@if(!plan.file().lines().isEmpty())
+  <div data-part="file">
+    <h3>${plan.file().name()} changes too</h3>
+    @template.changedLines(lines = plan.file().lines())
+  </div>
+@else
+  @for(var stack : plan.stacks())
+    <p class="tint warn">
+      <b>The next deploy of ${stack} will undo this.</b>
+      @if(!plan.file().obstacle().isEmpty())
+        The form cannot change its file, because ${plan.file().obstacle()}.
+      @endif
+      To keep it, make the changes below in
+      <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
+    </p>
+  @endfor
+  @if(!plan.lines().isEmpty())
+    <details data-part="lines" open>
+      <summary>Lines for the stack file</summary>
+      @template.command(text = plan.lines())
+    </details>
+  @endif
 @endif
 <details data-part="command">
   <summary>Command</summary>

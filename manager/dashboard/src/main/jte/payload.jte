@@ -1,5 +1,4 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.manager.dashboard.view.payload.LineDifference.Change
 @import dev.muster.manager.dashboard.view.payload.PayloadView
 @import dev.muster.rpc.UserRole
 @param Frame frame
@@ -27,25 +26,7 @@
           <h2>Last change</h2>
           <p>to version ${view.versions().getFirst().number()}</p>
         </header>
-        <ol class="well lines">
-          @for(var line : view.difference())
-            <li>
-              @if(line.change() == Change.ADDED)
-                <span>+</span>
-                <ins>${line.text()}</ins>
-              @elseif(line.change() == Change.REMOVED)
-                <span>−</span>
-                <del>${line.text()}</del>
-              @elseif(line.change() == Change.GAP)
-                <span> </span>
-                <span class="muted">…</span>
-              @else
-                <span> </span>
-                <span>${line.text()}</span>
-              @endif
-            </li>
-          @endfor
-        </ol>
+        @template.changedLines(lines = view.difference())
       </section>
     @endif
     @if(!view.text().isEmpty())

@@ -65,12 +65,7 @@
       @template.addresses(frame = frame, addresses = view.addresses(), targets = view.targets(), traffic = traffic)
     @endif
     @template.problems(frame = frame, problems = view.problems(), here = "/stacks/" + view.name())
-    @if(!view.changed().isEmpty())
-      @template.notice(text = @`
-        <b>Changed manually since the last deploy: ${dev.muster.manager.text.Words.few(view.changed())}.</b>
-        <span class="muted">The next deploy undoes that.</span>
-      `)
-    @endif
+    @template.unsavedChanges(changes = view.unsaved())
     @if(!view.services().isEmpty())
       @template.stackServices(view = view)
     @endif

@@ -9,7 +9,8 @@
       <span>
         @if(view.deployed().isPresent())
           !{var deployed = view.deployed().get();}
-          deployed at ${deployed.at().clock()}${deployed.by().isEmpty() ? "" : " by " + deployed.by()}
+          !{var verb = deployed.edited() ? "changed by a form" : "deployed";}
+          ${verb} at ${deployed.at().clock()}${deployed.by().isEmpty() ? "" : " by " + deployed.by()}
         @endif
       </span>
       @template.icon(name = "down")

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.StackFile;
 import dev.muster.api.StackInputs;
 import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
@@ -72,6 +73,20 @@ final class EditedStack {
         reading = read(files);
     }
 
+    /** These files, with all else from the last deploy. */
+    static EditedStack stored(String stack, List<StackFile> files, KeptStack kept, Decryption decryption) {
+        var fields = new HashMap<>(Map.of("stack", stack, FILE, ""));
+        for (int i = 1; i <= Math.min(files.size(), MAX_FILES); i++) {
+            fields.put("name" + number(i), files.get(i - 1).getName());
+            fields.put(FILE + number(i), files.get(i - 1).getText());
+        }
+        return new EditedStack(new Form(fields), kept, decryption);
+    }
+
+    private static String number(int file) {
+        return file == 1 ? "" : Integer.toString(file);
+    }
+
     private StackFiles.Reading read(NamedFiles from) {
         var options = new StackOptions(last.getStrictSwarm() ? Dialect.SWARM : Dialect.COMPOSE, List.of(), Set.of());
         String name = form.text("stack").strip();
@@ -90,7 +105,7 @@ final class EditedStack {
         }
         List<StackLoader.Source> sources = new ArrayList<>();
         for (int i = 1; i == 1 || form.has(FILE + i); i++) {
-            String number = i == 1 ? "" : Integer.toString(i);
+            String number = number(i);
             String name = form.has("name" + number) ? form.text("name" + number) : "stack" + number + ".yml";
             sources.add(new StackLoader.Source(name, form.text(FILE + number)));
         }

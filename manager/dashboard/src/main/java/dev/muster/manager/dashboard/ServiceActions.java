@@ -128,16 +128,20 @@ record ServiceActions(Calls calls) {
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
+        var file = new StackFileChange(
+                calls,
+                List.of(new StackFileChange.Update(before.getSpec(), spec.build())),
+                ServiceFormActions.networkNames(calls, List.of(before.getSpec())));
         var answer = update(form, spec.build());
         Service after = answer.getService();
         var back = FormFields.with(ServiceView.fields(after), "replicas", Long.toString(former));
-        return new Done(
+        return file.save(new Done(
                         name(after) + " is scaled to " + replicas + (replicas == 1 ? " task" : " tasks")
                                 + (after.hasStopped() ? " when it is started." : "."),
                         "Back to " + former,
                         "/do/scale",
                         FormFields.with(back, STOP, "1"))
-                .withWarnings(answer.getWarningsList());
+                .withWarnings(answer.getWarningsList()));
     }
 
     private Done stop(Form form) {

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The form that creates or changes a service: first its plan, then exactly that change. One request. */
@@ -54,7 +54,7 @@ record ServiceFormActions(Calls calls) {
 
     private Html planNew(Form form) {
         var read = new ServiceForm(Optional.empty(), id -> id).read(typed(form));
-        return plan(form, read, id -> id, "/do/create-service", () -> calls.preview(creation(read.spec())));
+        return plan(form, read, id -> id, "/do/create-service", _ -> calls.preview(creation(read.spec())));
     }
 
     private Done create(Form form) {
@@ -68,7 +68,7 @@ record ServiceFormActions(Calls calls) {
         Service before = service(form);
         var names = networkNames(before);
         var read = new ServiceForm(Optional.of(before.getSpec()), names).read(typed(form));
-        return plan(form, read, names, "/do/change", () -> calls.preview(update(form, before, read)));
+        return plan(form, read, names, "/do/change", file -> calls.preview(update(form, before, read, file)));
     }
 
     private Done change(Form form) {
@@ -77,8 +77,10 @@ record ServiceFormActions(Calls calls) {
         if (read.changesNothing()) {
             return Done.NO_CHANGE;
         }
-        calls.prepare(update(form, before, read)).apply(plan -> isSeen(form, plan));
-        return new Done(UsedBy.name(before) + " is changed.");
+        var file = file(read, networkNames(before));
+        calls.prepare(update(form, before, read, file))
+                .apply(plan -> form.text(PLANNED).equals(id(form, plan) + file.id()));
+        return file.save(new Done(UsedBy.name(before) + " is changed."));
     }
 
     /** The form's field for the image, without a plan. The same name is looked up again. */
@@ -87,17 +89,23 @@ record ServiceFormActions(Calls calls) {
         String image = form.text("image").strip();
         var read = valid(new ServiceForm(Optional.of(before.getSpec()), id -> id)
                 .read(Map.of("image", image, ServiceForm.NEWEST_IMAGE, "true")));
-        var answer = calls.call(ControlCalls.updateService(), update(form, before, read));
+        var file = file(read, networkNames(before));
+        var answer = calls.call(ControlCalls.updateService(), update(form, before, read, file));
         var after = answer.getService();
         String name = UsedBy.name(after);
-        return (after.getRevision() == before.getRevision()
+        return file.save((after.getRevision() == before.getRevision()
                         ? new Done(name + " already has this image.")
                         : new Done(
                                 name + " is being updated to " + image + ".",
                                 "Undo",
                                 "/do/rollback",
                                 FormFields.of(after.getId(), after.getMeta())))
-                .withWarnings(answer.getWarningsList());
+                .withWarnings(answer.getWarningsList()));
+    }
+
+    private StackFileChange file(ServiceForm.Result read, UnaryOperator<String> networkNames) {
+        return new StackFileChange(
+                calls, List.of(new StackFileChange.Update(read.before(), read.spec())), networkNames);
     }
 
     /** The service, if its spec is still the one that the form showed. */
@@ -108,9 +116,15 @@ record ServiceFormActions(Calls calls) {
     }
 
     private UnaryOperator<String> networkNames(Service service) {
+        return networkNames(calls, List.of(service.getSpec()));
+    }
+
+    static UnaryOperator<String> networkNames(Calls calls, List<ServiceSpec> services) {
         Map<String, String> names = new HashMap<>();
-        for (var network : service.getSpec().getTask().getNetworksList()) {
-            names.put(network.getTarget(), new ObjectActions(calls).networkName(network.getTarget()));
+        for (var spec : services) {
+            for (var network : spec.getTask().getNetworksList()) {
+                names.computeIfAbsent(network.getTarget(), new ObjectActions(calls)::networkName);
+            }
         }
         return id -> names.getOrDefault(id, id);
     }
@@ -135,33 +149,35 @@ record ServiceFormActions(Calls calls) {
                 .build();
     }
 
-    private static UpdateServiceRequest update(Form form, Service before, ServiceForm.Result read) {
+    private static UpdateServiceRequest update(
+            Form form, Service before, ServiceForm.Result read, StackFileChange file) {
         String image = before.getSpec().getTask().getContainer().getImage();
         return UpdateServiceRequest.newBuilder()
                 .setId(before.getId())
                 .setVersion(form.number("version"))
                 .setShowsConsequences(true)
-                .setSpec(read.spec())
+                .setSpec(file.spec(read.before(), read.spec()))
                 .setResolveImage(read.looksUp()
                         || !read.spec().getTask().getContainer().getImage().equals(image))
                 .build();
     }
 
-    private static Html plan(
+    private Html plan(
             Form form,
             ServiceForm.Result read,
             UnaryOperator<String> networkNames,
             String path,
-            Supplier<PreparedChange.Plan> preview) {
+            Function<StackFileChange, PreparedChange.Plan> preview) {
         if (!read.mistakes().isEmpty()) {
             return mistakes(read.mistakes());
         }
         if (read.changesNothing()) {
             return nothing(Done.NO_CHANGE.message());
         }
+        var file = file(read, networkNames);
         PreparedChange.Plan plan;
         try {
-            plan = preview.get();
+            plan = preview.apply(file);
         } catch (RpcFailure refusal) {
             return refused(read, refusal);
         }
@@ -170,12 +186,14 @@ record ServiceFormActions(Calls calls) {
                     + String.join(
                             " ", plan.warnings().stream().map(Words::sentence).toList()));
         }
-        var save = new FormPlanView.Save(path, planned(form, plan), "/services/" + Names.of(read.spec()));
+        var fields = FormFields.with(planned(form, plan), PLANNED, id(form, plan) + file.id());
+        var save = new FormPlanView.Save(path, fields, "/services/" + Names.of(read.spec()));
         return html(FormPlanView.of(
                 read.changes(),
                 plan.consequences(),
                 List.of(new FormPlanView.Planned(read, plan)),
                 networkNames,
+                file.shown(),
                 save));
     }
 

@@ -30,7 +30,13 @@ import java.util.stream.IntStream;
  * fields {@code service.N}, {@code version.N} and {@code source.N} name these services. One request.
  */
 record VolumeFormActions(Calls calls) {
-    private record Update(ServiceForm.Result read, UpdateServiceRequest request) {}
+    private record Update(ServiceForm.Result read, UpdateServiceRequest request) {
+        UpdateServiceRequest request(StackFileChange file) {
+            return request.toBuilder()
+                    .setSpec(file.spec(read.before(), read.spec()))
+                    .build();
+        }
+    }
 
     static void addTo(Actions actions) {
         Rule rule = Rule.of(UserRole.OPERATOR, "VolumeSettings", ObjectType.VOLUME);
@@ -45,13 +51,15 @@ record VolumeFormActions(Calls calls) {
         if (!first.mistakes().isEmpty()) {
             return ServiceFormActions.mistakes(first.mistakes());
         }
+        var file = file(all);
         List<FormPlanView.Planned> planned = new ArrayList<>();
         List<Consequence> consequences = List.of();
         try {
             changing(all)
-                    .forEach(one -> planned.add(new FormPlanView.Planned(one.read(), calls.preview(one.request()))));
+                    .forEach(
+                            one -> planned.add(new FormPlanView.Planned(one.read(), calls.preview(one.request(file)))));
             if (!planned.isEmpty()) {
-                consequences = PreparedChange.consequences(prepared(changing(all)));
+                consequences = PreparedChange.consequences(prepared(changing(all), file));
             }
         } catch (RpcFailure refusal) {
             return ServiceFormActions.refused(first, refusal);
@@ -59,13 +67,13 @@ record VolumeFormActions(Calls calls) {
         if (planned.isEmpty()) {
             return ServiceFormActions.nothing(Done.NO_CHANGE.message());
         }
-        String id = id(form, planned.stream().map(FormPlanView.Planned::plan).toList());
+        String id = id(form, planned.stream().map(FormPlanView.Planned::plan).toList()) + file.id();
         var save = new FormPlanView.Save(
                 "/do/volume-settings",
                 FormFields.with(form.without(name -> !form.has(name)).fields(), ServiceFormActions.PLANNED, id),
                 "/volumes/" + Query.encoded(form.text("volume")));
         return ServiceFormActions.html(
-                FormPlanView.of(first.changes(), consequences, planned, network -> network, save));
+                FormPlanView.of(first.changes(), consequences, planned, network -> network, file.shown(), save));
     }
 
     /** All plans are checked before the first service is changed. */
@@ -76,9 +84,10 @@ record VolumeFormActions(Calls calls) {
         if (updates.isEmpty()) {
             return Done.NO_CHANGE;
         }
-        var changes = prepared(updates);
+        var file = file(all);
+        var changes = prepared(updates, file);
         var plans = changes.stream().map(PreparedChange::plan).toList();
-        if (!form.text(ServiceFormActions.PLANNED).equals(id(form, plans))) {
+        if (!form.text(ServiceFormActions.PLANNED).equals(id(form, plans) + file.id())) {
             throw Form.changed();
         }
         List<String> done = new ArrayList<>();
@@ -96,11 +105,20 @@ record VolumeFormActions(Calls calls) {
             }
             done.add(name);
         }
-        return new Done("The settings of " + form.text("volume") + " are saved in " + Words.few(done) + ".");
+        return file.save(new Done("The settings of " + form.text("volume") + " are saved in " + Words.few(done) + "."));
     }
 
-    private List<PreparedChange> prepared(List<Update> updates) {
-        return updates.stream().map(one -> calls.prepare(one.request())).toList();
+    private StackFileChange file(List<Update> all) {
+        var updates = all.stream()
+                .map(one -> new StackFileChange.Update(
+                        one.read().before(), one.read().spec()))
+                .toList();
+        var specs = updates.stream().map(StackFileChange.Update::before).toList();
+        return new StackFileChange(calls, updates, ServiceFormActions.networkNames(calls, specs));
+    }
+
+    private List<PreparedChange> prepared(List<Update> updates, StackFileChange file) {
+        return updates.stream().map(one -> calls.prepare(one.request(file))).toList();
     }
 
     private static List<Update> changing(List<Update> all) {

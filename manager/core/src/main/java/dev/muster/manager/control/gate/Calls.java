@@ -23,6 +23,8 @@ import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RouteCalls;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StackFile;
 import dev.muster.api.StackKeyCalls;
 import dev.muster.api.StorageCalls;
 import dev.muster.api.TaskFile;
@@ -306,6 +308,12 @@ public record Calls(Control control, HttpCaller caller) {
     public KeptStack keptStack(String stack) {
         check(ControlCalls.applyStack());
         return control.stacks().kept(stack);
+    }
+
+    /** Stores a form's change in a stack's files, which now give these services. */
+    public void saveStackFiles(KeptStack read, List<StackFile> files, List<ServiceSpec> services) {
+        check(ControlCalls.applyStack());
+        control.stacks().saveFiles(read, files, services);
     }
 
     /** Decrypts files for the next deploy of a stack. Their contents may go into no answer. */

@@ -8,6 +8,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Stack;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FollowedStacks;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,11 @@ public final class KeptStack {
     /** The record of the last deploy; one without fields if there is none. */
     public Stack lastDeploy() {
         return state.stacks().getOrDefault(name, Stack.getDefaultInstance());
+    }
+
+    /** Whether the stored files are the stack's only ones, because no user's directory or repository has them. */
+    public boolean hasOriginals() {
+        return lastDeploy().getFromEditor() && FollowedStacks.named(state, name).isEmpty();
     }
 
     /** Whether the next deploy's variables and env files will be kept. */

@@ -3,12 +3,19 @@ package dev.muster.manager.control.stack;
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.Names;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stack;
+import dev.muster.api.StackFile;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.stack.StackTexts;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Records who last deployed a stack, when, and from which files. The record is part of the deploy's change set. Pure.
@@ -52,6 +59,29 @@ final class StackRecords {
         } else {
             changes.update(record.setMeta(stored.getMeta()).build());
         }
+    }
+
+    /** Replaces the files of the record that was read. They now give these services. */
+    static Stack edit(
+            ClusterState state,
+            ChangeSetBuilder changes,
+            Stack read,
+            List<StackFile> files,
+            List<ServiceSpec> services) {
+        if (!read.equals(state.stacks().get(read.getId()))) {
+            throw ControlFailure.precondition("somebody else has changed it just now");
+        }
+        var edited = new TreeMap<String, ServiceSpec>();
+        Stream.concat(read.getEditedList().stream(), services.stream())
+                .forEach(spec -> edited.put(Names.of(spec), spec));
+        var record = read.toBuilder()
+                .clearFiles()
+                .addAllFiles(files)
+                .clearEdited()
+                .addAllEdited(edited.values())
+                .build();
+        restore(state, changes, read.getId(), record);
+        return record;
     }
 
     static void forget(ClusterState state, ChangeSetBuilder changes, String name) {

@@ -11,6 +11,7 @@ import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
+import dev.muster.api.StackFile;
 import dev.muster.api.StackHistoryRequest;
 import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StackSpec;
@@ -285,6 +286,13 @@ public final class Stacks {
                 .addAllWarnings(report.warnings())
                 .addAllWarnings(gone);
         return response.toBuilder().setPlan(plan.mergeFrom(response.getPlan())).build();
+    }
+
+    /** Stores what a form has changed in the files. It deploys nothing. */
+    public void saveFiles(KeptStack read, List<StackFile> files, List<ServiceSpec> services) {
+        transactions.commit(
+                "EditStackFile",
+                (state, changes) -> StackRecords.edit(state, changes, read.lastDeploy(), files, services));
     }
 
     public KeptStack kept(String stack) {

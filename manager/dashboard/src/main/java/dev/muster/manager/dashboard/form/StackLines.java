@@ -35,7 +35,7 @@ public final class StackLines {
         var lines = new StackLines();
         var changed =
                 lines.changed("", StackKeys.of(before, name, networkNames), StackKeys.of(after, name, networkNames));
-        String yaml = changed.isEmpty() ? "" : YamlWriter.write((Value.Mapping) lines.value(changed));
+        String yaml = changed.isEmpty() ? "" : YamlWriter.write((Value.Mapping) value(changed, lines.comments));
         if (after.hasReplicatedJob()
                 && before.hasReplicatedJob()
                 && !after.getReplicatedJob().equals(before.getReplicatedJob())) {
@@ -94,18 +94,31 @@ public final class StackLines {
         elements.forEach(element -> comments.add("Remove from " + path + ": " + element));
     }
 
+    static Value value(Object content) {
+        return value(content, new ArrayList<>());
+    }
+
+    static boolean hidesValues(Object content) {
+        var comments = new ArrayList<String>();
+        value(content, comments);
+        return !comments.isEmpty();
+    }
+
     /** A dollar sign is doubled, or it would begin a variable. */
-    private Value value(Object content) {
+    private static Value value(Object content, List<String> comments) {
         return switch (content) {
             case Map<?, ?> map -> {
                 Map<String, Value.Field> fields = new LinkedHashMap<>();
-                map.forEach((key, value) -> fields.put(key.toString(), new Value.Field(NOWHERE, value(value))));
+                map.forEach(
+                        (key, value) -> fields.put(key.toString(), new Value.Field(NOWHERE, value(value, comments))));
                 yield new Value.Mapping(NOWHERE, fields);
             }
             case Collection<?> list ->
-                new Value.Sequence(NOWHERE, list.stream().map(this::value).toList());
+                new Value.Sequence(
+                        NOWHERE,
+                        list.stream().map(item -> value(item, comments)).toList());
             case StackKeys.Variable hidden -> {
-                comments.add("The value of " + hidden.name() + " is hidden here: keep the one that the file has.");
+                comments.add("The value of " + hidden.name() + " is hidden here.");
                 yield Value.Scalar.of(NOWHERE, "${" + hidden.name() + "}");
             }
             case String text -> Value.Scalar.of(NOWHERE, text.replace("$", "$$"));

@@ -24,7 +24,7 @@ public final class LineDifference {
     private LineDifference() {}
 
     /** Empty if nothing has changed. */
-    static List<Line> between(String before, String after) {
+    public static List<Line> between(String before, String after) {
         List<Line> all = all(before.lines().toList(), after.lines().toList());
         return all.stream().allMatch(line -> line.change() == Change.SAME) ? List.of() : near(all);
     }

@@ -9,6 +9,7 @@ import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.form.ServiceForm;
 import dev.muster.manager.dashboard.form.StackLines;
 import dev.muster.manager.dashboard.view.Stacks;
+import dev.muster.manager.dashboard.view.payload.LineDifference;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * What saving a form would do, to one service or to all that mount a volume. Pure.
  *
+ * @param file what happens to the stored stack file
  * @param stacks those whose next deploy undoes it. For one that follows a repository, an effect says so instead
  * @param lines for the stack file; empty if the file would not change
  * @param notes on the command
@@ -28,6 +30,7 @@ public record FormPlanView(
         List<Change> changes,
         int count,
         List<Effect> effects,
+        File file,
         List<String> stacks,
         String lines,
         String command,
@@ -37,6 +40,12 @@ public record FormPlanView(
 
     /** What the form means for one service, and what the managers would do about it. */
     public record Planned(ServiceForm.Result form, PreparedChange.Plan plan) {}
+
+    /**
+     * @param lines none if no file changes
+     * @param obstacle a clause that says why the file cannot change, if it was meant to
+     */
+    public record File(String name, List<LineDifference.Line> lines, String obstacle) {}
 
     /**
      * The action that applies the plan.
@@ -56,6 +65,7 @@ public record FormPlanView(
             List<Consequence> consequences,
             List<Planned> all,
             UnaryOperator<String> networkNames,
+            File file,
             Save save) {
         Planned first = all.getFirst();
         boolean creates = Names.of(first.form().before()).isEmpty();
@@ -74,6 +84,7 @@ public record FormPlanView(
                                 all.stream().flatMap(one -> effects(one, creates, all.size() > 1).stream()))
                         .distinct()
                         .toList(),
+                file,
                 all.stream()
                         .filter(one -> !one.plan().followed()
                                 && !lines(one, networkNames).isEmpty())

@@ -7,7 +7,6 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Kind;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.FailoverRow;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -21,7 +20,6 @@ import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.PastFailover;
 import dev.muster.manager.monitoring.health.ServiceHealth;
-import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import dev.muster.manager.state.ObjectKey;
@@ -41,7 +39,6 @@ import java.util.stream.Collectors;
  * @param services the first of them
  * @param others networks, secrets and configs
  * @param deployed the last deploy; empty if it is not known
- * @param changed services that were changed by hand since then; the next deploy reverts them
  */
 public record StackView(
         Summary summary,
@@ -57,7 +54,7 @@ public record StackView(
         FollowView following,
         List<Resource> others,
         Optional<Deployed> deployed,
-        List<String> changed,
+        List<UnsavedChange> unsaved,
         List<Effect> removal)
         implements PageView {
     private static final int MAX_SERVICES = 100;
@@ -67,9 +64,10 @@ public record StackView(
     /**
      * A deploy.
      *
+     * @param edited whether a form has changed the files since; {@code at} and {@code by} are then of that change
      * @param files empty for a user who may not read them, because they can contain values of environment variables
      */
-    public record Deployed(Age at, String by, List<StackFile> files) {}
+    public record Deployed(Age at, String by, boolean edited, List<StackFile> files) {}
 
     /**
      * Empty if there is nothing of that name.
@@ -120,10 +118,10 @@ public record StackView(
                 record.map(stack -> new Deployed(
                         model.age(stack.getMeta().getUpdatedAt()),
                         stack.getActor().getName(),
+                        stack.getEditedCount() > 0,
                         reads ? stack.getFilesList() : List.of())),
-                record.filter(_ -> followed.isEmpty())
-                        .map(stack -> changed(state, stack, health))
-                        .orElse(List.of()),
+                UnsavedChange.of(
+                        state, name, services.stream().limit(MAX_SERVICES).toList()),
                 Effect.ofRemoval(state, services)));
     }
 
@@ -180,22 +178,6 @@ public record StackView(
                     .forEach(payload -> resources.add(new Resource(ObjectKey.word(kind), payload.name(), "")));
         }
         return resources;
-    }
-
-    /** The services whose current revision was created after the deploy. */
-    private static List<String> changed(ClusterState state, Stack stack, List<ServiceHealth> services) {
-        var deployed = Timestamps.instant(stack.getMeta().getUpdatedAt());
-        return services.stream()
-                .filter(health -> state.service(health.id())
-                        .flatMap(service -> state.revision(service.getId(), service.getRevision()))
-                        // A followed tag makes revisions too.
-                        .filter(revision -> !revision.getActor().getName().equals(ChangeSetBuilder.MANAGERS.getName()))
-                        .filter(revision -> Timestamps.instant(
-                                        revision.getMeta().getCreatedAt())
-                                .isAfter(deployed))
-                        .isPresent())
-                .map(ServiceHealth::name)
-                .toList();
     }
 
     /** Describes what a removal deletes. */

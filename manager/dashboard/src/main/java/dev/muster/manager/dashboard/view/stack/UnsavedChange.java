@@ -1,0 +1,64 @@
+package dev.muster.manager.dashboard.view.stack;
+
+import dev.muster.api.DeployRecord;
+import dev.muster.api.Names;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Stack;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.form.FileDifference;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StackDeploys;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/**
+ * What a service has that its stack's files have not, so that the next deploy undoes it. Pure.
+ *
+ * @param fields their names; none if the deploy is older than the history of deploys
+ * @param lines for the file, as far as they are known
+ */
+public record UnsavedChange(String service, List<String> fields, String lines) {
+    public static List<UnsavedChange> of(ClusterState state, String name, List<Service> services) {
+        var stack = state.stacks().getOrDefault(name, Stack.getDefaultInstance());
+        var inFiles = new HashMap<String, ServiceSpec>();
+        StackDeploys.of(state, name).stream()
+                .limit(1)
+                .map(DeployRecord::getSpec)
+                .forEach(spec -> spec.getServicesList().forEach(one -> inFiles.put(Names.of(one), one)));
+        stack.getEditedList().forEach(one -> inFiles.put(Names.of(one), one));
+        var changes = new ArrayList<UnsavedChange>();
+        for (var service : services) {
+            var inFile = inFiles.get(Names.of(service));
+            if (inFile != null) {
+                var difference = FileDifference.of(inFile, service.getSpec(), id -> networkName(state, id));
+                var fields = difference.fields();
+                if (!fields.isEmpty()) {
+                    changes.add(new UnsavedChange(Names.of(service), fields, difference.lines()));
+                }
+            } else if (inFiles.isEmpty() && stack.hasMeta() && isChangedSince(state, stack, service)) {
+                changes.add(new UnsavedChange(Names.of(service), List.of(), ""));
+            }
+        }
+        return changes;
+    }
+
+    private static String networkName(ClusterState state, String id) {
+        return state.network(id)
+                .map(Names::of)
+                .or(() -> PredefinedNetwork.of(id).map(PredefinedNetwork::word))
+                .orElse(id);
+    }
+
+    private static boolean isChangedSince(ClusterState state, Stack stack, Service service) {
+        return state.revision(service.getId(), service.getRevision())
+                // A followed tag makes revisions too.
+                .filter(revision -> !revision.getActor().getName().equals(ChangeSetBuilder.MANAGERS.getName()))
+                .filter(revision -> Timestamps.instant(revision.getMeta().getCreatedAt())
+                        .isAfter(Timestamps.instant(stack.getMeta().getUpdatedAt())))
+                .isPresent();
+    }
+}

@@ -1,0 +1,223 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.manager.state.ChangeSetBuilder;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A form changes the stack's file too, or the lines that the file lacks stay visible. */
+class StackFileChangeTest extends StackFileScenario {
+    private static final String UNSAVED = "Not in the stack file";
+    private static final Map<String, String> ROUTE =
+            Map.of("route.new1.host", "shop.example.com", "route.new1.port", "80");
+    private static final String FILE = """
+        # The shop.
+        services:
+          web:
+            image: nginx:1 # stable
+            environment:
+              PASSWORD: ${PASSWORD}
+            volumes:
+              - data:/data
+
+        volumes:
+          data: # uploads
+        """;
+
+    @Test
+    void aRouteAndBackupsOutlastTheNextDeploy() {
+        deploy(FILE);
+
+        String plan = plan(ROUTE);
+        save(plan);
+        var volume = new HashMap<>(Map.of("volume", "shop_data", "source.0", "shop_data", "muster.backup", "@daily"));
+        volume.putAll(Map.of(
+                "service.0", web().getId(), "version.0", "" + web().getMeta().getVersion()));
+        save(post("plan-volume-settings", volume));
+
+        assertThat(plan)
+                .contains("stack.yml changes too", "<ins>    deploy:</ins>")
+                .doesNotContain("will undo", "hunter22");
+        assertThat(file()).isEqualTo("""
+            # The shop.
+            services:
+              web:
+                image: nginx:1 # stable
+                environment:
+                  PASSWORD: ${PASSWORD}
+                volumes:
+                  - data:/data
+                deploy:
+                  labels:
+                    muster.route: shop.example.com,port=80
+
+            volumes:
+              data: # uploads
+                labels:
+                  muster.backup: '@daily'
+            """);
+        assertThat(preview(file()).changes()).isEmpty();
+        assertThat(page("stacks/shop")).contains("changed by a form at").doesNotContain(UNSAVED);
+    }
+
+    @Test
+    void theDialogsForScalingAndForTheImageChangeItToo() {
+        deploy(FILE);
+
+        post("scale", ofWeb(Map.of("replicas", "3")));
+        post("image", ofWeb(Map.of("image", "nginx:2")));
+
+        assertThat(file()).contains("    image: nginx:2 # stable\n", "    deploy:\n      replicas: 3\n");
+        assertThat(preview(file()).changes()).isEmpty();
+    }
+
+    @Test
+    void entriesOfListsAreChangedInTheirPlace() {
+        deploy("""
+            services:
+              api: {image: api, networks: [back, side]}
+              web:
+                image: nginx:1
+                ports:
+                  - 8080:80 # public
+                  - 53:53/udp
+                networks:
+                  default:
+                    aliases: [www]
+                  side:
+                volumes: ['files:/files']
+            networks: {back: {}, side: {}}
+            volumes:
+              files:
+                name: uploads
+            """);
+
+        save(plan(Map.of(row("publish", "8080:80") + "published", "9090")));
+        save(plan(Map.of(row("publish", "53:53/udp") + "remove", "1")));
+        save(plan(Map.of(row("network", "shop_side") + "remove", "1", "network.new1.name", "shop_back")));
+        save(plan(Map.of("volume." + Integer.toHexString("uploads".hashCode()) + ".muster.standby", "1m")));
+
+        assertThat(file()).contains("""
+                ports:
+                  - 9090:80 # public
+                networks:
+                  default:
+                    aliases: [www]
+                  back: {}
+                volumes: ['files:/files']
+            networks: {back: {}, side: {}}
+            volumes:
+              files:
+                name: uploads
+                labels:
+                  muster.standby: 1m
+            """);
+        assertThat(preview(file()).changes()).isEmpty();
+    }
+
+    @Test
+    void aVariableStaysAndThePageHidesTheNewValue() {
+        deploy(FILE);
+
+        String plan = plan(Map.of(row("env", "PASSWORD") + "value", "swordfish"));
+
+        assertThat(plan).contains("will undo this", "it takes this from the variable PASSWORD");
+        assertThat(save(plan)).contains("the file of shop is not changed");
+        assertThat(file()).isEqualTo(FILE);
+        assertThat(page("stacks/shop"))
+                .contains(UNSAVED, "environment.PASSWORD")
+                .doesNotContain("swordfish", "hunter22");
+    }
+
+    @Test
+    void linesThatAnAnchorSharesStayVisibleUntilTheFileHasThem() {
+        String file = "services:\n  web: &web\n    image: nginx:1\n  api: *web\n";
+        deploy(file);
+
+        String plan = plan(ROUTE);
+        save(plan);
+
+        assertThat(plan).contains("through an anchor");
+        assertThat(page("stacks/shop")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
+        deploy("services:\n  web: {image: 'nginx:1', deploy: {labels: [\"muster.route=shop.example.com,port=80\"]}}\n");
+        assertThat(page("stacks/shop")).doesNotContain(UNSAVED);
+    }
+
+    @Test
+    void anEditThatWouldHideMergedKeysIsNotMade() {
+        String file = "x-all: &all {deploy: {replicas: 2}}\nservices:\n  web:\n    <<: *all\n    image: nginx:1\n";
+        deploy(file);
+
+        assertThat(save(plan(ROUTE))).contains("more or less than this form does");
+        assertThat(file()).isEqualTo(file);
+    }
+
+    @Test
+    void aVolumeOfTwoServicesIsNotChangedForOne() {
+        String file =
+                "{services: {web: {image: a, volumes: ['d:/d']}, api: {image: a, volumes: ['d:/d']}}, volumes: {d: {}}}";
+        deploy(file);
+
+        save(plan(Map.of("volume." + Integer.toHexString("shop_d".hashCode()) + ".muster.backup", "@daily")));
+
+        assertThat(file()).isEqualTo(file);
+    }
+
+    @Test
+    void theFileThatHasTheValueIsChanged() {
+        deploy(
+                "services:\n  web:\n    image: nginx:1\n    environment: [A=1, B=2]\n",
+                "services:\n  web:\n    image: nginx:2\n");
+
+        save(plan(Map.of("image", "nginx:3")));
+        save(plan(Map.of(row("env", "A") + "remove", "1")));
+
+        assertThat(file(0)).isEqualTo("services:\n  web:\n    image: nginx:1\n    environment: [B=2]\n");
+        assertThat(file(1)).isEqualTo("services:\n  web:\n    image: nginx:3\n");
+    }
+
+    @Test
+    void aFileFromTheCommandLineIsLeftAlone() {
+        deploy(FILE);
+        var record = cluster.state().stacks().values().iterator().next();
+        cluster.log.propose(new ChangeSetBuilder(cluster.now, "test")
+                .update(record.toBuilder().clearFromEditor().build())
+                .build());
+
+        String plan = plan(ROUTE);
+        save(plan);
+
+        assertThat(plan).contains("will undo this").doesNotContain("changes too");
+        assertThat(file()).isEqualTo(FILE);
+        assertThat(page("stacks/shop")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
+    }
+
+    @Test
+    void aChangeByOtherMeansIsNeitherWrittenNorForgotten() {
+        deploy(FILE);
+        var update = UpdateServiceRequest.newBuilder()
+                .setId(web().getId())
+                .setVersion(web().getMeta().getVersion())
+                .setSpec(web().getSpec());
+        update.getSpecBuilder().getAnnotationsBuilder().putLabels("team", "blue");
+        cluster.control.services().update(update.build());
+
+        save(plan(ROUTE));
+
+        assertThat(file()).contains("muster.route").doesNotContain("team");
+        assertThat(page("stacks/shop")).contains("differs in deploy.labels.team<", "team: blue");
+    }
+
+    @Test
+    void aPlanIsRefusedIfTheLinesThatItShowedHaveChanged() {
+        deploy(FILE);
+        String plan = plan(ROUTE);
+        deploy(FILE.replace("- data:/data", "- data:/data # moved"));
+
+        assertThat(save(plan)).contains("out of date");
+        assertThat(web().getSpec().getAnnotations().getLabelsMap()).doesNotContainKey("muster.route");
+    }
+}
