@@ -13,12 +13,21 @@
     <li>Deploy</li>
   `,
   content = @`
+    <%-- Outside the form, which polls leave alone: a deploy may fail while the editor is open. --%>
+    @if(!view.failure().isEmpty())
+      <div id="failed-deploy">
+        @template.notice(text = @`
+          <b>${view.failure()}</b> The file may differ from what is running. Fix the cause before you deploy it
+          again, or see <a href="/stacks/${view.stack()}">the stack's deploys</a>.
+        `)
+      </div>
+    @endif
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
           data-version="${view.version()}">
       @template.warning(text = view.undone())
       <div id="outdated" hidden>
         @template.notice(text = @`
-          <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
+          <b>${view.stack()} was changed or removed after you began this draft.</b> Deploying the draft may undo
           that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
         `)
       </div>

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.deploy;
 
+import dev.muster.api.DeployRecord;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -7,6 +8,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.state.StackDeploys;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,12 +17,20 @@ import java.util.Optional;
  *
  * @param files at least one; the first one is empty if nothing is known
  * @param version of the last deploy; 0 if there is none
- * @param note says when the files were deployed; empty if they are new
+ * @param note says when the files were deployed or changed; empty if they are new
  * @param missing why a file has no text; empty if all have
  * @param undone the warning that a commit undoes changes; empty if the stack follows no repository
+ * @param failure says that the deploy of these files has failed or was rolled back; else empty
  */
 public record DeployView(
-        Summary summary, String stack, List<StackFile> files, long version, String note, String missing, String undone)
+        Summary summary,
+        String stack,
+        List<StackFile> files,
+        long version,
+        String note,
+        String missing,
+        String undone,
+        String failure)
         implements PageView {
 
     /**
@@ -49,13 +59,30 @@ public record DeployView(
                         ? List.of(StackFile.newBuilder().setName("stack.yml").build())
                         : files,
                 record.map(stack -> stack.getMeta().getVersion()).orElse(0L),
-                record.map(stack -> "as deployed at "
-                                + model.age(stack.getMeta().getUpdatedAt()).clock()
-                                + (stack.getActor().getName().isEmpty()
-                                        ? ""
-                                        : " by " + stack.getActor().getName()))
-                        .orElse(""),
+                record.map(stack -> note(model, stack)).orElse(""),
                 missing,
-                Repository.undone(model.state(), name));
+                Repository.undone(model.state(), name),
+                record.flatMap(_ ->
+                                StackDeploys.of(model.state(), name).stream().findFirst())
+                        .map(DeployView::failure)
+                        .orElse(""));
+    }
+
+    private static String note(PageModel model, Stack stack) {
+        String actor = stack.getActor().getName();
+        return (stack.getEditedCount() > 0 ? "as changed by a form at " : "as deployed at ")
+                + model.age(stack.getMeta().getUpdatedAt()).clock()
+                + (actor.isEmpty() ? "" : " by " + actor);
+    }
+
+    private static String failure(DeployRecord deploy) {
+        String start = "The last deploy of this file (#" + deploy.getNumber() + ")";
+        String end =
+                deploy.getDetail().isEmpty() ? "." : ": " + deploy.getDetail().replaceFirst("[.]$", "") + ".";
+        return switch (deploy.getResult()) {
+            case FAILED -> start + " has failed" + end;
+            case ROLLED_BACK -> start + " was rolled back" + end;
+            case SUCCEEDED, IN_PROGRESS, REPLACED, UNRECOGNIZED -> "";
+        };
     }
 }
