@@ -1,4 +1,4 @@
-// The editor for stack files: numbers the lines, keeps a draft, and previews the changes after a pause in typing. Each
+// The page that edits stack files: keeps a draft, and previews the changes after a pause in typing. Each
 // preview brings the fields for the files and variables that the stack files name.
 // @ts-check
 import { discardDraft, draftOf, inputsOf, saveDraft, survivesReload } from './draft.js';
@@ -16,6 +16,8 @@ const REMEMBERED = /^(variable|unset)\./;
 let later;
 /** Counts the edits and previews, so that a late answer does not replace a newer one. */
 let latest = 0;
+/** One for each stack file, as soon as their script has arrived. @type {Promise<import('./yaml-editor.js').YamlEditor[]>} */
+let editors = Promise.resolve([]);
 
 const editor = () => /** @type {HTMLFormElement | null} */ (document.querySelector('form#deploy'));
 /** The stack whose page this is; empty on the page for a new one. */
@@ -23,43 +25,43 @@ const stack = () => editor()?.dataset.stack || '';
 /** @param {string} name */
 const field = name => /** @type {HTMLInputElement} */ (editor()?.elements.namedItem(name));
 
-/** @returns {HTMLTextAreaElement[]} */
+/** The hidden fields that have the texts of the stack files. */
 function files() {
-  return [...document.querySelectorAll('#deploy textarea')].filter(area => area instanceof HTMLTextAreaElement);
+  return [...document.querySelectorAll('#files [data-name]')].filter(file => file instanceof HTMLInputElement);
 }
 
-/** The errors, by file name and line number. */
-function mistakes() {
-  /** @type {Map<string, string>} */
-  const found = new Map();
-  for (const note of document.querySelectorAll('#plan [data-line]')) {
-    if (note instanceof HTMLElement) found.set(`${note.dataset.file}:${note.dataset.line}`, note.dataset.short || '');
-  }
-  return found;
+/** Replaces the editors with one for each stack file. Only pages with such a file load their script. */
+function renewEditors() {
+  const wanted = files();
+  editors = editors.then(async old => {
+    for (const one of old) one.destroy();
+    if (!wanted.length) return [];
+    const script = await import('./yaml-editor.js').catch(() => undefined);
+    return wanted.flatMap((file, i) => {
+      const host = /** @type {Element} */ (file.nextElementSibling);
+      if (script) return new script.YamlEditor(host, file, i ? file.dataset.name || '' : 'File');
+      host.outerHTML = '<p class="error" role="alert">The editor could not be loaded. Reload the page.</p>';
+      return [];
+    });
+  });
 }
 
-/** Draws the layer under the text: the lines, with a mark on those that have errors. */
-function number() {
-  const errors = mistakes();
-  for (const area of files()) {
-    const lines = area.value.split('\n');
-    area.rows = Math.max(20, lines.length);
-    area.cols = Math.max(20, ...lines.map(line => line.length + 1));
-    area.parentElement?.querySelector('ol')?.replaceChildren(...lines.map((text, i) => {
-      const item = document.createElement('li');
-      item.textContent = text;
-      const mistake = errors.get(`${area.dataset.name}:${i + 1}`);
-      if (mistake !== undefined) {
-        item.className = 'err';
-        const mark = document.createElement('i');
-        mark.className = 'mark bad';
-        const note = document.createElement('em');
-        note.textContent = mistake;
-        item.prepend(mark);
-        item.append(note);
-      }
-      return item;
-    }));
+/**
+ * @param {number} index of the stack file
+ * @param {number} [line]
+ */
+const focusFile = async (index, line) => (await editors)[index]?.focus(line);
+
+/** Shows the errors and warnings of the preview at their lines. */
+async function showNotes() {
+  const all = await editors;
+  const notes = [...document.querySelectorAll('#plan [data-line]')].filter(note => note instanceof HTMLElement);
+  for (const [i, file] of files().entries()) {
+    all[i]?.showNotes(notes.filter(note => note.dataset.file === file.dataset.name).map(note => ({
+      line: Number(note.dataset.line),
+      text: note.dataset.short || '',
+      mark: note.querySelector('.mark.bad') ? 'bad' : 'warn',
+    })));
   }
 }
 
@@ -82,7 +84,7 @@ function showError(message) {
   place.toggleAttribute('hidden', !message);
 }
 
-const texts = () => files().map(area => ({ name: area.dataset.name || '', text: area.value }));
+const texts = () => files().map(file => ({ name: file.dataset.name || '', text: file.value }));
 
 function deployedTexts() {
   return [...document.querySelectorAll('[data-deployed]')].map(file => ({
@@ -103,19 +105,17 @@ function showFiles(all) {
     file.innerHTML = `<div class="actions stack-file"><h3>${escaped(name)}</h3>
       <label class="btn">Choose a file…<input type="file" class="sr-only" data-choose="${i}"></label>
       ${all.length > 1 ? `<button type="button" class="plain" data-remove-file="${i}">Remove</button>` : ''}</div>
-      <div class="editor"><input type="hidden" name="name${suffix}"><ol aria-hidden="true"></ol>
-      <textarea name="file${suffix}" spellcheck="false" required placeholder="services:"></textarea></div>`;
-    file.querySelector('[type=hidden]')?.setAttribute('value', name);
-    const area = /** @type {HTMLTextAreaElement} */ (file.querySelector('textarea'));
-    area.dataset.name = name;
-    area.ariaLabel = i ? name : 'File';
-    area.value = text;
+      <input type="hidden" name="name${suffix}"><input type="hidden" name="file${suffix}"><div class="editor"></div>`;
+    const [nameField, textField] = file.querySelectorAll('[type=hidden]');
+    nameField.setAttribute('value', name);
+    textField.setAttribute('data-name', name);
+    textField.setAttribute('value', text.replace(/\r\n?/g, '\n'));
     return file;
   }));
   field('names').value = all.map(file => file.name).join('\n');
   // Renews the command.
   field('names').dispatchEvent(new Event('input', { bubbles: true }));
-  number();
+  renewEditors();
 }
 
 /** Puts what the user has entered into the fields that a preview has brought. */
@@ -193,7 +193,7 @@ async function preview() {
   const form = editor();
   const [plan, inputs] = [document.getElementById('plan'), document.getElementById('inputs')];
   if (!form || !plan || !inputs || form.querySelector('[data-preview]:disabled')) return;
-  const complete = files().every(area => area.value);
+  const complete = files().every(file => file.value);
   let html = `<p hidden data-mark="${draftOf(stack()) ? 'warn' : 'neutral'}" data-summary="Paste or choose the stack file."></p>`;
   if (complete) {
     const answer = await askPlan('/do/preview', Object.fromEntries(new FormData(form)));
@@ -208,12 +208,17 @@ async function preview() {
   if (fresh || !complete) morpher.morph(inputs, fresh?.innerHTML || '', { morphStyle: 'innerHTML', ignoreActiveValue: true });
   fillInputs();
   updateSummary();
-  number();
+  showNotes();
 }
 
 /** Previews, and leads to the result: the changes, or else the first thing that the user has yet to give. */
 async function showChanges() {
   const button = editor()?.querySelector('[data-preview]');
+  const empty = files().findIndex(file => !file.value);
+  if (empty >= 0) {
+    showError(`${files()[empty].dataset.name} is empty. Type or paste its text, or choose a file.`);
+    return focusFile(empty);
+  }
   if (!button || !editor()?.reportValidity()) return;
   // Registries are asked, which may take seconds.
   button.textContent = 'Checking…';
@@ -231,13 +236,7 @@ async function showChanges() {
 
 /** @param {HTMLElement} note of an error */
 function goToLine(note) {
-  const area = files().find(one => one.dataset.name === note.dataset.file);
-  if (!area) return;
-  const before = area.value.split('\n').slice(0, Number(note.dataset.line) - 1);
-  const start = before.reduce((sum, line) => sum + line.length + 1, 0);
-  area.focus({ preventScroll: true });
-  area.setSelectionRange(start, start);
-  area.parentElement?.querySelector('ol')?.children[before.length]?.scrollIntoView({ block: 'center', inline: 'start' });
+  focusFile(files().findIndex(file => file.dataset.name === note.dataset.file), Number(note.dataset.line));
 }
 
 /**
@@ -250,7 +249,7 @@ async function chooseStackFile(index, file) {
   if (text === undefined) return showError(`${file.name} is not in UTF-8, UTF-16 or UTF-32. Save it as UTF-8.`);
   showFiles(texts().map((old, i) => (i === index ? { name: file.name, text } : old)));
   edited();
-  files()[index]?.focus({ preventScroll: true });
+  focusFile(index);
 }
 
 /**
@@ -277,7 +276,7 @@ async function upload(path, file) {
 }
 
 document.addEventListener('shown', () => {
-  if (!editor()) return;
+  if (!editor()) return renewEditors();
   // The page renews the form when it shows another stack, or another deploy of this one.
   if (!files().length) load();
   updateSummary();
@@ -307,7 +306,6 @@ document.addEventListener('input', event => {
     if (input.type === 'checkbox' ? input.checked : input.value) fields.set(input.name, input.value);
     else fields.delete(input.name);
   }
-  if (input.matches('textarea')) number();
   edited();
 });
 
@@ -323,13 +321,13 @@ document.addEventListener('click', event => {
     discardDraft(stack());
     showError('');
     load();
-    files()[0]?.focus({ preventScroll: true });
+    focusFile(0);
   }
   if ('addFile' in action || action.removeFile) {
     const all = texts().filter((_, i) => String(i) !== action.removeFile);
     showFiles('addFile' in action ? [...all, { name: `override${all.length}.yml`, text: '' }] : all);
     edited();
-    files().at(-1)?.focus();
+    focusFile(files().length - 1, 1);
   }
 });
 

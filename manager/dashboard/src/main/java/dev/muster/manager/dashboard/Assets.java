@@ -1,8 +1,11 @@
 package dev.muster.manager.dashboard;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.http.Exchange;
 import dev.muster.http.Gzip;
 import dev.muster.http.HttpFailure;
+import dev.muster.stack.schema.StackOutline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,16 +14,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Scripts and the style sheet. Their addresses contain a hash of all files, so browsers may cache them forever. */
+/**
+ * Scripts, style sheets, and the keys that the editor completes. Their addresses contain a hash of all files, so
+ * browsers may cache them forever.
+ */
 final class Assets {
     private static final String SCRIPT = "text/javascript; charset=utf-8";
     private static final String STYLE = "text/css; charset=utf-8";
+    private static final String OUTLINE = "stack-outline.json";
 
     private static final List<String> NAMES = List.of(
             "muster.css",
             "live.js",
             "session.js",
             "editor.js",
+            "editor.css",
+            "yaml-editor.js",
+            "completion.js",
             "follow.js",
             "draft.js",
             "uploads.js",
@@ -40,6 +50,7 @@ final class Assets {
             "socket.js",
             "log-stream.js",
             "vendor/idiomorph.min.js",
+            "vendor/codemirror.mjs",
             "vendor/xterm.mjs",
             "vendor/xterm.css",
             "vendor/uplot.min.js",
@@ -53,6 +64,7 @@ final class Assets {
         for (String name : NAMES) {
             files.put(name, read(name));
         }
+        files.put(OUTLINE, outline());
         hash = Hashes.of(files.values().toArray(byte[][]::new));
     }
 
@@ -60,6 +72,14 @@ final class Assets {
         try (InputStream in = Assets.class.getResourceAsStream("/dashboard/" + name)) {
             return Objects.requireNonNull(in, name).readAllBytes();
         } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] outline() {
+        try {
+            return new JsonMapper().writeValueAsBytes(StackOutline.ofFile());
+        } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
     }
@@ -77,6 +97,7 @@ final class Assets {
             throw new HttpFailure(404, "page not found");
         }
         exchange.responseHeader("Cache-Control", "public, max-age=31536000, immutable");
-        Gzip.respond(exchange, name.endsWith(".css") ? STYLE : SCRIPT, file);
+        String type = name.equals(OUTLINE) ? "application/json" : name.endsWith(".css") ? STYLE : SCRIPT;
+        Gzip.respond(exchange, type, file);
     }
 }

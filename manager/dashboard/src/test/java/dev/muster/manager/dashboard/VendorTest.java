@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the third-party scripts are identical to those that their authors published. */
+/** Checks that the third-party scripts are identical to those that were published or bundled. */
 class VendorTest {
     private static final Pattern ROW = Pattern.compile("\\| `(\\S+)` \\|.*\\| `([0-9a-f]{64})` \\|");
 
