@@ -55,7 +55,7 @@ export function completeKey(root, { state, pos, explicit }) {
       const ending = after === '=' ? after : quote + after.replace('\n', `\n${' '.repeat(indentation.length + 2)}`);
       return { label: key, apply: rest.trim() ? key : key + ending, info: help || undefined };
     });
-  return { from: pos - word.length, options };
+  return { from: pos - word.length, options, validFor: /^[\w.-]*$/ };
 }
 
 /**
