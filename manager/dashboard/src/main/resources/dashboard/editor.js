@@ -16,6 +16,8 @@ const REMEMBERED = /^(variable|unset)\./;
 let later;
 /** Counts the edits and previews, so that a late answer does not replace a newer one. */
 let latest = 0;
+/** Whether the page says that the last deploy did not succeed. */
+let failed = false;
 /** One for each stack file, as soon as their script has arrived. @type {Promise<import('./yaml-editor.js').YamlEditor[]>} */
 let editors = Promise.resolve([]);
 
@@ -277,8 +279,12 @@ async function upload(path, file) {
 
 document.addEventListener('shown', () => {
   if (!editor()) return renewEditors();
+  const failedBefore = failed;
+  failed = !!document.getElementById('failed-deploy');
   // The page renews the form when it shows another stack, or another deploy of this one.
   if (!files().length) load();
+  // A rollback changes what the file is compared with.
+  else if (failed !== failedBefore) preview();
   updateSummary();
 });
 

@@ -33,7 +33,8 @@ class EditorPageTest extends PagesScenario {
     void tellsOfARollbackUntilADeploySucceeds() throws IOException {
         deploy("v1", "rollback");
         deploy("bad", "rollback");
-        assertThat(page(EDITOR)).contains("image: bad", "The last deploy of this file (#2) was rolled back: ");
+        assertThat(page(EDITOR))
+                .contains("image: bad", "The last deploy of this file (#2) did not succeed: shop_web was rolled back");
 
         deploy("v2", "rollback");
         assertThat(page(EDITOR)).contains("as deployed at ").doesNotContain("The last deploy of this file");
@@ -43,7 +44,7 @@ class EditorPageTest extends PagesScenario {
     void tellsOfAFailure() throws IOException {
         deploy("v1", "pause");
         deploy("bad", "pause");
-        assertThat(page(EDITOR)).contains("The last deploy of this file (#2) has failed: ");
+        assertThat(page(EDITOR)).contains("The last deploy of this file (#2) did not succeed: ");
     }
 
     @Test

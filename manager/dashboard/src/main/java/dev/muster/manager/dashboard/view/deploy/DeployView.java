@@ -75,13 +75,13 @@ public record DeployView(
                 + (actor.isEmpty() ? "" : " by " + actor);
     }
 
+    /** The detail names the service, and says what has happened to it. */
     private static String failure(DeployRecord deploy) {
-        String start = "The last deploy of this file (#" + deploy.getNumber() + ")";
-        String end =
-                deploy.getDetail().isEmpty() ? "." : ": " + deploy.getDetail().replaceFirst("[.]$", "") + ".";
         return switch (deploy.getResult()) {
-            case FAILED -> start + " has failed" + end;
-            case ROLLED_BACK -> start + " was rolled back" + end;
+            case FAILED, ROLLED_BACK ->
+                "The last deploy of this file (#" + deploy.getNumber() + ") did not succeed"
+                        + (deploy.getDetail().isEmpty() ? "" : ": ")
+                        + deploy.getDetail().replaceFirst("[.]$", "") + ".";
             case SUCCEEDED, IN_PROGRESS, REPLACED, UNRECOGNIZED -> "";
         };
     }
