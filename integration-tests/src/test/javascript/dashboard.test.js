@@ -121,7 +121,7 @@ test("a variable keeps its value, and a preview that is out of date is renewed",
   const file = page.getByLabel("File", { exact: true });
   const password = page.getByLabel("PASSWORD", { exact: true });
   await open("/stacks/shop/deploy");
-  await file.fill(`${await file.inputValue()}\n    environment: [PASSWORD=$PASSWORD]`);
+  await file.fill(`${await page.locator("#files [name=file]").inputValue()}\n    environment: [PASSWORD=$PASSWORD]`);
   await password.fill("first");
   await deploy.click();
   await page.getByRole("link", { name: "Change and deploy…" }).click();

@@ -29,12 +29,12 @@ step("the api gets canaries, and the stack's file catches up with the forms", as
   await search("myapp");
   await main.getByText("Changed manually since the last deploy").waitFor();
   await follow("Change and deploy…");
-  await file.fill(withTheFormsChanges(await file.inputValue()));
+  await file.fill(withTheFormsChanges(await main.locator("#files [name=file]").inputValue()));
   await main.getByRole("heading", { name: "This changes nothing." }).waitFor();
 });
 
 step("a canary that answers with errors is rolled back, and the receiver is told", async () => {
-  await file.fill(withAWrongDatabase(await file.inputValue()));
+  await file.fill(withAWrongDatabase(await main.locator("#files [name=file]").inputValue()));
   await main.getByRole("heading", { name: /^This changes 1 object/ }).waitFor();
   await press("Deploy");
   await shown("/stacks/myapp");

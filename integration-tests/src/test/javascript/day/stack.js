@@ -52,7 +52,7 @@ test("a stack gets its files and variables by upload, and keeps them for the nex
   await open("/deploy");
   await choose("Choose a file…", "guide.yml", Buffer.from(`\uFEFF${FILE.replaceAll("\n", "\r\n")}`, "utf16le"));
   await heading("The stack needs ssl.key and nginx.conf.");
-  assert.equal(await file.inputValue(), FILE);
+  assert.equal(await page.locator("#files [name=file]").inputValue(), FILE);
   await page.getByLabel("Name of the stack").fill("guide");
   await choose("nginx.conf", "site.conf", Buffer.from("listen"));
   await choose("ssl.key", "key", Buffer.from([0, 255, 13, 10]));
@@ -72,7 +72,7 @@ test("a stack gets its files and variables by upload, and keeps them for the nex
   assert.equal(await greeting.getAttribute("placeholder"), "kept");
   await file.fill("services: {}");
   await page.getByRole("button", { name: "Discard the draft" }).click();
-  assert.equal(await file.inputValue(), FILE);
+  assert.equal(await page.locator("#files [name=file]").inputValue(), FILE);
   await file.fill(FILE.replace("first", "second"));
   await page.reload();
   await page.getByText("This is a draft.").waitFor();
