@@ -22,6 +22,7 @@
         `)
       </div>
     @endif
+    @template.unsavedChanges(changes = view.unsaved())
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
           data-version="${view.version()}">
       @template.warning(text = view.undone())

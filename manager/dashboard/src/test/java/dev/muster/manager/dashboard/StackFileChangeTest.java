@@ -141,6 +141,7 @@ class StackFileChangeTest extends StackFileScenario {
         save(plan);
 
         assertThat(plan).contains("through an anchor");
+        assertThat(page("stacks/shop/deploy")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
         assertThat(page("stacks/shop")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
         deploy("services:\n  web: {image: 'nginx:1', deploy: {labels: [\"muster.route=shop.example.com,port=80\"]}}\n");
         assertThat(page("stacks/shop")).doesNotContain(UNSAVED);

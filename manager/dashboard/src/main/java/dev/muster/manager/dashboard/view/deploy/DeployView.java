@@ -7,6 +7,7 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.stack.UnsavedChange;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.StackDeploys;
 import java.util.List;
@@ -30,7 +31,8 @@ public record DeployView(
         String note,
         String missing,
         String undone,
-        String failure)
+        String failure,
+        List<UnsavedChange> unsaved)
         implements PageView {
 
     /**
@@ -65,7 +67,8 @@ public record DeployView(
                 record.flatMap(_ ->
                                 StackDeploys.of(model.state(), name).stream().findFirst())
                         .map(DeployView::failure)
-                        .orElse(""));
+                        .orElse(""),
+                UnsavedChange.of(model.state(), name));
     }
 
     private static String note(PageModel model, Stack stack) {

@@ -120,8 +120,7 @@ public record StackView(
                         stack.getActor().getName(),
                         stack.getEditedCount() > 0,
                         reads ? stack.getFilesList() : List.of())),
-                UnsavedChange.of(
-                        state, name, services.stream().limit(MAX_SERVICES).toList()),
+                UnsavedChange.of(state, name),
                 Effect.ofRemoval(state, services)));
     }
 

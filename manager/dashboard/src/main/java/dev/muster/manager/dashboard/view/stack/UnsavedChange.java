@@ -12,6 +12,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 
@@ -22,7 +23,9 @@ import java.util.List;
  * @param lines for the file, as far as they are known
  */
 public record UnsavedChange(String service, List<String> fields, String lines) {
-    public static List<UnsavedChange> of(ClusterState state, String name, List<Service> services) {
+    private static final int MAX_SERVICES = 100;
+
+    public static List<UnsavedChange> of(ClusterState state, String name) {
         var stack = state.stacks().getOrDefault(name, Stack.getDefaultInstance());
         var inFiles = new HashMap<String, ServiceSpec>();
         StackDeploys.of(state, name).stream()
@@ -31,6 +34,12 @@ public record UnsavedChange(String service, List<String> fields, String lines) {
                 .forEach(spec -> spec.getServicesList().forEach(one -> inFiles.put(Names.of(one), one)));
         stack.getEditedList().forEach(one -> inFiles.put(Names.of(one), one));
         var changes = new ArrayList<UnsavedChange>();
+        var services = state.services().values().stream()
+                .filter(one -> !name.isEmpty()
+                        && !one.getPendingDelete()
+                        && StackDeploys.stackOf(one).equals(name))
+                .sorted(Comparator.comparing(Names::of))
+                .toList();
         for (var service : services) {
             var inFile = inFiles.get(Names.of(service));
             if (inFile != null) {
@@ -43,7 +52,7 @@ public record UnsavedChange(String service, List<String> fields, String lines) {
                 changes.add(new UnsavedChange(Names.of(service), List.of(), ""));
             }
         }
-        return changes;
+        return changes.subList(0, Math.min(changes.size(), MAX_SERVICES));
     }
 
     private static String networkName(ClusterState state, String id) {
