@@ -12,7 +12,8 @@
 <%-- The page of an object has its name as the heading. Other pages have their summary there. --%>
 <a class="skip" href="#main">Skip to content</a>
 @template.sideBar(frame = frame)
-<div class="sheet">
+<%-- Without ids, an update of the page would take one of these two for the other. --%>
+<div class="sheet" id="sheet">
   <header class="top-bar">
     <button class="quiet" popovertarget="nav" aria-label="Menu">@template.icon(name = "menu")</button>
     <ol aria-label="Breadcrumb">
@@ -71,7 +72,7 @@
     ${content}
   </main>
 </div>
-<div class="toast" role="status" hidden>
+<div class="toast" id="toast" role="status" hidden>
   <span></span>
   <button class="plain"></button>
 </div>

@@ -19,7 +19,9 @@ const POLL_MS = 2000;
 const TOAST_MS = 20000;
 const MAX_PAUSE_MS = 15000;
 
+/** The ETag and the path of the last page that was shown. */
 let tag = '';
+let shownPath = '';
 let failures = 0;
 /** @type {AbortController | undefined} */
 let inFlight;
@@ -58,6 +60,7 @@ function show(html) {
   } else {
     document.body.innerHTML = html;
   }
+  shownPath = location.pathname;
   document.dispatchEvent(new Event('shown'));
   const main = document.getElementById('main');
   document.title = main?.dataset.title || 'Muster';
@@ -82,23 +85,27 @@ async function refresh() {
   inFlight = new AbortController();
   const request = inFlight;
   const limit = setTimeout(() => request.abort(), 10000);
+  // "Not modified" is of no use once something else has taken the page's place, such as the form to sign in.
+  if (!document.getElementById('live')) tag = '';
   try {
     const answer = await fetch('/view' + location.pathname + location.search, {
       signal: request.signal,
       headers: { ...sessionHeader(), 'If-None-Match': tag },
     });
-    if (answer.status === 401) return document.querySelector('[data-login]') ? undefined : showLogin();
+    if (answer.status === 401) {
+      if (!document.querySelector('[data-login]')) showLogin(shownPath && 'Your session has ended. Sign in again to continue where you were.');
+      return;
+    }
     if (answer.status === 503 && answer.headers.has('Retry-After')) {
       // A plain page that says why the manager is unavailable. A reload could come just when the dashboard takes over
       // the port, and would then end on the browser's error page.
-      tag = '';
       document.body.innerHTML = new DOMParser().parseFromString(await answer.text(), 'text/html').body.innerHTML;
     } else if (answer.status !== 304) {
       const text = await answer.text();
       if (answer.ok || answer.status === 404 || answer.status === 403) {
-        tag = answer.headers.get('ETag') || '';
         const isPage = answer.headers.get('Content-Type')?.startsWith('text/html');
         show(isPage ? text : errorPage('Your role is not allowed to see this page.', JSON.parse(text).message));
+        tag = answer.headers.get('ETag') || '';
         const who = document.getElementById('user');
         if (who) who.textContent = answer.headers.get('Muster-User');
       } else {
@@ -180,10 +187,18 @@ document.addEventListener('input', event => {
   if (/** @type {Element} */ (event.target).closest('#service-form, #deploy')) document.querySelector('.toast')?.setAttribute('hidden', '');
 });
 
+/** The notice and the dialogs of a page do not follow the user to another one. What is shown only once stays. */
+function leavePage() {
+  if (location.pathname === shownPath) return;
+  document.getElementById('toast')?.setAttribute('hidden', '');
+  for (const dialog of document.querySelectorAll('dialog')) if (!dialog.querySelector('[data-once]')) dialog.close();
+}
+
 /** @param {string} address */
 async function go(address) {
   const from = location.pathname;
   history.pushState(null, '', address);
+  leavePage();
   tag = '';
   await refresh();
   if (location.pathname === from || location.hash) return;
@@ -278,6 +293,11 @@ document.addEventListener('submit', async event => {
   form.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: error?.message || '' }));
 });
 
-addEventListener('popstate', () => { tag = ''; refresh(); });
+addEventListener('popstate', event => {
+  // A saved form sends this event too, and its notice is meant for the next page.
+  if (event.isTrusted) leavePage();
+  tag = '';
+  refresh();
+});
 document.addEventListener('visibilitychange', () => { if (!document.hidden) refresh(); });
 signInFromAddress().then(signedIn => { if (signedIn) refresh(); });

@@ -89,6 +89,8 @@ class DashboardIT {
     @Test
     @Order(4)
     void anOperatorWorksWithoutATerminal() {
+        cluster.type(1, "echo 'correct horse battery' | muster user add --role operator olga")
+                .ok();
         String link = cluster.type(1, "muster dashboard").ok().strip();
         Path tests = TestCluster.repository().resolve("integration-tests/src/test/javascript/day.test.js");
         try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link
@@ -96,6 +98,7 @@ class DashboardIT {
                 + " node --test --test-reporter=tap " + tests)) {
             report = new BrowserReport(browser.awaitExit(ALL_BROWSER_TESTS), browser.out());
         }
+        cluster.type(1, "muster user rm olga").ok();
     }
 
     @TestFactory
