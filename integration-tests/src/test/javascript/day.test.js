@@ -5,3 +5,4 @@ import "./day/node.js";
 import "./day/registry.js";
 import "./day/stack.js";
 import "./day/task.js";
+import "./day/times.js";

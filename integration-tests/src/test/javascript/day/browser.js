@@ -15,6 +15,7 @@ export const context = await browser.newContext({
   ignoreHTTPSErrors: true,
   viewport: VIEWPORT,
   reducedMotion: "reduce",
+  timezoneId: "Asia/Kathmandu",
 });
 export const page = await context.newPage();
 page.setDefaultTimeout(90_000);

@@ -1,3 +1,3 @@
 @import dev.muster.manager.text.Age
 @param Age age
-<time datetime="${age.exact()}" title="${age.clock()} UTC">${age.text()}</time>
+<time datetime="${age.exact()}" title="${age.clock()}">${age.text()}</time>

@@ -28,7 +28,7 @@
     </ol>
     <p class="clock" title="This page updates automatically. Served by ${frame.host()}.">
       <span id="live">${frame.freshness().readOnly() ? "As of" : "Live"}</span>
-      <%-- Pages.send finds the clock by this line. --%>
+      <%-- Pages.send finds the clock by this line. times.js puts the name of the local zone after it. --%>
       <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span>
     </p>
     @if(frame.counter(NavItem.OVERVIEW).problems() > 0)

@@ -126,7 +126,7 @@
         <ol class="timeline">
           @for(var event : view.events())
             <li>
-              <time datetime="${event.age().exact()}" title="${event.age().exact()}">${event.age().clock()}</time>
+              @template.clock(time = event.age())
               <i class="mark ${event.mark().css()}"></i>
               <span>${event.text()} <span class="muted">${event.more()}</span></span>
             </li>

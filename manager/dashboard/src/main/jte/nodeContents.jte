@@ -3,7 +3,7 @@
 @param String node
 @param boolean may
 @template.facts(facts = view.totals())
-<p class="muted" role="status">Measured at ${view.measured().clock()} UTC. A node measures again after 30 seconds.</p>
+<p class="muted" role="status">Measured at ${view.measured().clock()}. A node measures again after 30 seconds.</p>
 @if(!view.containers().rows().isEmpty())
   @template.table(css = "responsive contents", head = @`
     <th>Container</th>

@@ -1,5 +1,6 @@
 // Draws the charts of charts.jte with uPlot. The page has all values as text, so this only places them.
 // @ts-check
+import { local } from './times.js';
 
 /** @typedef {import('./vendor/uplot.min.js').default} Plot */
 /** @typedef {typeof import('./vendor/uplot.min.js').default} Library */
@@ -19,11 +20,6 @@ let cursor = -1;
  */
 function all(parent, selector) {
   return /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);
-}
-
-/** @param {number} second of the epoch */
-function clock(second, length = 5) {
-  return new Date(second * 1000).toISOString().slice(11, 11 + length);
 }
 
 /** @param {HTMLElement} line its entry in the legend */
@@ -129,7 +125,8 @@ function draw(uPlot, panel, figure, target) {
   const { top, ticks } = scale(Math.max(Number(figure.dataset.minTop), ...values.flat().map(Number)), limit);
   const labels = ticks.map(tick => (tick >= 10000 ? tick / 1000 + (figure.dataset.word === 'ms' ? ' s' : 'k') : tick) + (tick ? figure.dataset.suffix || '' : ''));
   const every = TICK_SECONDS.find(seconds => seconds / range * (target.clientWidth - 40) >= 56) || range;
-  const hours = Array.from({ length: range / every + 1 }, (_, i) => (Math.ceil(span[0] / every) + i) * every).filter(time => time <= edge);
+  const behind = new Date(edge * 1000).getTimezoneOffset() * 60;
+  const hours = Array.from({ length: range / every + 1 }, (_, i) => (Math.ceil((span[0] - behind) / every) + i) * every + behind).filter(time => time <= edge);
   const style = getComputedStyle(target);
   const axis = { stroke: style.color, font: '11px ' + style.fontFamily, ticks: { show: false }, gap: 6 };
   const plot = new uPlot({
@@ -140,7 +137,7 @@ function draw(uPlot, panel, figure, target) {
     cursor: { y: false, drag: { x: false, y: false }, points: { size: 6 } },
     scales: { x: { time: false, range: span }, y: { range: [0, top] } },
     axes: [
-      { ...axis, size: 24, grid: { show: false }, splits: () => hours, values: () => hours.map(time => clock(time)) },
+      { ...axis, size: 24, grid: { show: false }, splits: () => hours, values: () => hours.map(time => local(time * 1000).clock.slice(0, 5)) },
       { ...axis, size: 44, grid: { stroke: style.borderTopColor, width: 1 }, splits: () => ticks, values: () => labels },
     ],
     series: [{}, ...(lines.length ? lines.map((line, i) => series(line, values[i])) : [{}])],
@@ -163,7 +160,7 @@ function showCursor() {
     const figure = target.closest('figure') || target;
     const time = plot.data[0][cursor];
     plot.setCursor(time ? { left: Math.max(0, plot.valToPos(time, 'x')), top: 1 } : { left: -10, top: -10 });
-    all(figure, 'time').forEach(element => { element.textContent = time ? clock(time, 8) + ' UTC' : ''; });
+    all(figure, 'time').forEach(element => { element.textContent = time ? new Date(time * 1000).toISOString().slice(0, 19).replace('T', ' ') + ' UTC' : ''; });
     for (const line of all(figure, '[data-values]')) {
       all(line, 'b')[0].textContent = (time ? texts(line)[cursor] : line.dataset.latest) || '';
     }

@@ -12,8 +12,9 @@ import './frame.js';
 import './search.js';
 import { reveal, showMessage, showRefusal, values } from './forms.js';
 import { signInFromAddress, signIn, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
+import { localPage, localText } from './times.js';
 
-/** @type {{ morph(old: Element, html: string, options: object): void }} */
+/** @type {{ morph(old: Element, page: Node, options: object): void }} */
 const morpher = /** @type {any} */ (globalThis).Idiomorph;
 const POLL_MS = 2000;
 const TOAST_MS = 20000;
@@ -56,14 +57,14 @@ function show(html) {
     };
     // The option keeps the content of any element that has the focus, and so would keep the label of a button.
     const ignoreActiveValue = !!document.activeElement?.matches('input, textarea, select');
-    morpher.morph(document.body, html, { morphStyle: 'innerHTML', ignoreActiveValue, callbacks });
+    morpher.morph(document.body, localPage(html), { morphStyle: 'innerHTML', ignoreActiveValue, callbacks });
   } else {
-    document.body.innerHTML = html;
+    document.body.replaceChildren(localPage(html));
   }
   shownPath = location.pathname;
   document.dispatchEvent(new Event('shown'));
   const main = document.getElementById('main');
-  document.title = main?.dataset.title || 'Muster';
+  document.title = localText(main?.dataset.title || 'Muster');
   const colours = { bad: '9d0902', warn: 'bf8409', run: '152afd' };
   const colour = colours[/** @type {keyof typeof colours} */ (main?.dataset.mark || '')] || '145247';
   document.getElementById('icon')?.setAttribute('href',

@@ -2,11 +2,11 @@
 // @ts-check
 import { lines, live } from './log-stream.js';
 import { sessionHeader } from './session.js';
+import { local, localText, typedInUtc } from './times.js';
 
 const MAX_LINES = 5000;
 const MAX_NAME = 32;
 const GAP_SECONDS = 10;
-const DAY_SECONDS = 86400;
 const RETRY_MS = 2000;
 /** An election is over within this number of attempts. */
 const QUIET_RETRIES = 5;
@@ -40,7 +40,7 @@ const freshState = list => ({
 let log = freshState(null);
 
 const follows = () => document.querySelector('[data-pause]') !== null;
-const words = () => document.getElementById('logs')?.dataset.words || '';
+const words = () => localText(document.getElementById('logs')?.dataset.words || '');
 
 /** @param {string} tag @param {string} text @param {string} [name] */
 function element(tag, text, name) {
@@ -67,7 +67,9 @@ function taskName(who) {
 /** @param {Line} line @param {boolean} named */
 function row(line, named) {
   const item = document.createElement('li');
-  item.append(element('time', line.time || ''));
+  const time = element('time', line.time ? local(parseInt(line.place || '', 10) * 1000).clock + line.time.slice(8) : '');
+  time.title = `${line.time} UTC`;
+  item.append(time);
   if (named) item.append(taskName(line.who || ''));
   const text = document.createElement('span');
   if (named && line.end) text.append(element('i', '', `mark ${line.end}`), ' ');
@@ -102,10 +104,10 @@ function separate(item) {
   if (!item || !placeOf(item) || !document.getElementById('log')) return;
   if (item.previousElementSibling?.matches('.separator:not([data-place])')) item.previousElementSibling.remove();
   const above = placeOf(item.previousElementSibling) ? item.previousElementSibling : null;
-  const day = Math.floor(seconds(item) / DAY_SECONDS);
-  const dayAbove = Math.floor((above ? seconds(above) : Date.now() / 1000) / DAY_SECONDS);
+  const day = local(seconds(item) * 1000).day;
+  const dayAbove = local(above ? seconds(above) * 1000 : Date.now()).day;
   const gap = above ? seconds(item) - seconds(above) : 0;
-  if (day !== dayAbove) item.before(element('li', new Date(seconds(item) * 1000).toISOString().slice(0, 10), 'separator'));
+  if (day !== dayAbove) item.before(element('li', day, 'separator'));
   else if (words() && gap >= GAP_SECONDS) item.before(element('li', later(gap), 'separator'));
   else if (above && item.hasAttribute('data-apart')) item.before(element('li', 'lines without a match', 'separator'));
 }
@@ -372,4 +374,5 @@ document.addEventListener('formdata', event => {
   for (const box of form.querySelectorAll('input[data-off]')) {
     if (box instanceof HTMLInputElement && !box.checked) event.formData.set(box.name, 'off');
   }
+  for (const name of form.closest('#add-filter') ? ['since', 'until'] : []) event.formData.set(name, typedInUtc(String(event.formData.get(name))));
 });

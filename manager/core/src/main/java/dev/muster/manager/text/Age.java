@@ -8,15 +8,18 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** A point in time for display: how long ago it was, and the exact time. */
+/**
+ * A point in time for display: how long ago it was, and the exact time. A time of day ends in {@code UTC}, by which the
+ * dashboard's {@code times.js} finds it and shows it in the reader's zone.
+ */
 public record Age(Instant at, Instant now) {
     private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
     private static final DateTimeFormatter MINUTE =
-            DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("HH:mm 'UTC'").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
@@ -43,25 +46,27 @@ public record Age(Instant at, Instant now) {
         return at.isAfter(now) ? "ends in " + ahead() : "ended " + text() + " ago";
     }
 
-    /** The time of day, with the date if that was not today; in UTC. */
+    /** The time of day, with the date if that was not today. */
     public String clock() {
-        boolean today = at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
-        return (today ? CLOCK : DAY).format(at);
+        return (isToday() ? CLOCK : DAY).format(at);
     }
 
-    /** For sentences: {@code 03:01}, or the day if that was not today; in UTC. */
+    /** For sentences: as {@link #minute}, but only the day in UTC if that is two days away or more. */
     public String dateTime() {
-        boolean today = at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
-        return (today ? MINUTE : DATE).format(at);
+        return Duration.between(at, now).abs().toDays() < 2 ? minute() : DATE.format(at);
     }
 
-    /** The same, with a precision of one minute. */
+    /** As {@link #clock}, with a precision of one minute. */
     public String minute() {
-        return clock().replaceFirst("^(..:..):..$", "$1");
+        return (isToday() ? MINUTE : DAY).format(at);
     }
 
     /** For the {@code datetime} attribute. */
     public String exact() {
         return at.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private boolean isToday() {
+        return at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
     }
 }

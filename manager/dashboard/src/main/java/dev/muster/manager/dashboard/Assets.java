@@ -45,6 +45,7 @@ final class Assets {
             "forms.js",
             "frame.js",
             "search.js",
+            "times.js",
             "invited.js",
             "shell.js",
             "socket.js",

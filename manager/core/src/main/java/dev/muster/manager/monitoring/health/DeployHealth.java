@@ -42,7 +42,7 @@ public final class DeployHealth {
                             stack,
                             "has a deploy that was rolled back")
                     .setWhy("Deploy " + deploy.getNumber() + " of " + new Age(Timestamps.instant(at), now).minute()
-                            + " UTC: " + deploy.getDetail() + "."
+                            + ": " + deploy.getDetail() + "."
                             + (keeping.isEmpty()
                                     ? ""
                                     : " " + Words.few(keeping) + (keeping.size() == 1 ? " still has" : " still have")

@@ -55,7 +55,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean readOnl
                 .isEmpty()) {
             return new Freshness(Mark.OK, "", "", false, others, contact);
         }
-        String since = new Age(contact.leaderless().get(), now).clock() + " UTC";
+        String since = new Age(contact.leaderless().get(), now).clock();
         if (contact.outage().isEmpty()) {
             return new Freshness(
                     Mark.RUN, "The managers are electing a leader.", "Changes wait for it.", false, others, contact);

@@ -100,7 +100,7 @@ class FreshnessTest {
                     .isEqualTo("1 of 3 managers responds.");
         }
         Frame service = Frame.of(model, "services", "a", UserRole.VIEWER, healthy, cutOff);
-        assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00: web is healthy.");
+        assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00 UTC: web is healthy.");
         assertThat(service.now().at()).isEqualTo(SINCE);
     }
 }

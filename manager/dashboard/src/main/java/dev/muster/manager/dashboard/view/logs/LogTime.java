@@ -7,7 +7,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
-/** A time that a user types into a page: any format that the command accepts, or the time of day in UTC. Pure. */
+/** A time that a user types into a page: any format that the command accepts, or a time in UTC as pages write it. Pure. */
 final class LogTime {
     private static final String CLOCK = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9])?";
 
@@ -15,6 +15,9 @@ final class LogTime {
 
     /** @throws SyntaxFailure if the text is not a time */
     static Instant parse(String text, Instant now) {
+        if (text.matches("[0-9-]{10} " + CLOCK + " UTC")) {
+            return Moment.parse(text.replace(" UTC", "").replace(' ', 'T'), now);
+        }
         if (!text.matches(CLOCK)) {
             return Moment.parse(text, now);
         }

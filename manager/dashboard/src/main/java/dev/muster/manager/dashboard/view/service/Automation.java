@@ -45,7 +45,7 @@ public record Automation(
                         "Next run",
                         JobRuns.next(service)
                                 .map(at -> new Age(at, model.now()))
-                                .map(next -> next.clock() + " UTC, in " + next.ahead())
+                                .map(next -> next.clock() + ", in " + next.ahead())
                                 .orElse(""))
                 .add("Autoscaling", range.map(Automation::range).orElse(""))
                 .add("Load now", range.map(aims -> load(model, service, aims)).orElse(""))
