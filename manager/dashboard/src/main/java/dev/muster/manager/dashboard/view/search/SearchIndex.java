@@ -1,6 +1,8 @@
 package dev.muster.manager.dashboard.view.search;
 
+import dev.muster.api.FloatingAddress;
 import dev.muster.api.ImageReference;
+import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
@@ -9,7 +11,9 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.User;
 import dev.muster.api.Volume;
+import dev.muster.manager.address.AddressCandidates;
 import dev.muster.manager.control.user.MetricsTokens;
+import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.NavItem;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -36,6 +40,9 @@ record SearchIndex(PageModel model, UserRole role) {
     private static final List<Hit> ACTIONS = List.of(
             action("Deploy a stack", "/deploy", NavItem.STACKS),
             action("Create a service", "/create", NavItem.SERVICES),
+            action("Create a scheduled job", "/create#schedule", NavItem.SERVICES)
+                    .alsoFoundBy("cron"),
+            action("Create a floating address", "/routes#addresses", NavItem.ROUTES),
             action("Set up HTTPS certificates", "/settings#certificates", NavItem.SETTINGS),
             action("Set the backup target", "/settings#backups", NavItem.SETTINGS),
             action("Set up a heartbeat URL", "/settings#heartbeat-url", NavItem.SETTINGS),
@@ -46,9 +53,10 @@ record SearchIndex(PageModel model, UserRole role) {
     /** In the order in which equally good matches are shown. */
     Stream<Hit> all(List<String> words) {
         return Stream.of(
-                        model.services().stream().map(SearchIndex::service),
+                        model.services().stream().map(this::service),
                         named("Stack", NavItem.STACKS, stacks()),
                         model.routes().stream().map(this::route),
+                        AddressCandidates.addresses(state()).stream().map(SearchIndex::address),
                         named("Volume", NavItem.VOLUMES, volumes()),
                         state().nodes().values().stream().map(SearchIndex::node),
                         named("Network", NavItem.NETWORKS, networks()),
@@ -60,6 +68,7 @@ record SearchIndex(PageModel model, UserRole role) {
                                 "Config",
                                 NavItem.CONFIGS,
                                 Payload.all(state(), Kind.KIND_CONFIG).map(Payload::name)),
+                        listed("Image in use", NavItem.SERVICES, imagesInUse()),
                         listed("Shared image", NavItem.IMAGES, images()),
                         listed("Registry", NavItem.REGISTRIES, state().logins().keySet().stream()),
                         named("User", NavItem.USERS, users()),
@@ -76,7 +85,7 @@ record SearchIndex(PageModel model, UserRole role) {
                 .map(one -> new Hit(SlotNames.of(state(), one), "Task", "/tasks/" + one.getId(), NavItem.SERVICES));
         var found = Stream.of(
                         task,
-                        model.health().service(id).map(SearchIndex::service),
+                        model.health().service(id).map(this::service),
                         state().node(id).map(SearchIndex::node))
                 .flatMap(Optional::stream);
         return Stream.concat(found, state().nodesAt(id).values().stream().map(SearchIndex::node));
@@ -86,16 +95,26 @@ record SearchIndex(PageModel model, UserRole role) {
         return model.state();
     }
 
-    private static Hit service(ServiceHealth service) {
+    private Hit service(ServiceHealth service) {
         String note = service.mark().isTrouble() ? "Service · " + service.brief() : "Service";
-        return new Hit(service.name(), note, "/services/" + service.name(), NavItem.SERVICES);
+        var hit = new Hit(service.name(), note, "/services/" + service.name(), NavItem.SERVICES);
+        return state().service(service.id()).filter(JobRuns::isScheduled).isPresent()
+                ? hit.alsoFoundBy("cron scheduled job")
+                : hit;
     }
 
     private Hit route(RouteHealth route) {
         String note = state().service(route.route().getServiceId())
                 .map(service -> "Route to " + Names.of(service.getSpec()))
                 .orElse("Route");
-        return new Hit(route.address(), note, "/routes?q=" + Query.encoded(route.address()), NavItem.ROUTES);
+        return new Hit(route.address(), note, "/routes?q=" + Query.encoded(route.address()), NavItem.ROUTES)
+                .alsoFoundBy("domain");
+    }
+
+    private static Hit address(FloatingAddress address) {
+        var spec = address.getSpec();
+        String name = (spec.getName() + " " + String.join(", ", spec.getAddressesList())).strip();
+        return new Hit(name, "Floating address", "/routes#addresses", NavItem.ROUTES).alsoFoundBy("floating address");
     }
 
     private static Hit node(Node node) {
@@ -125,6 +144,13 @@ record SearchIndex(PageModel model, UserRole role) {
                 .map(network -> network.getSpec().getAnnotations().getName());
     }
 
+    private Stream<String> imagesInUse() {
+        return state().services().values().stream()
+                .map(service ->
+                        Images.name(service.getSpec().getTask().getContainer().getImage()))
+                .distinct();
+    }
+
     private Stream<String> images() {
         return ImageHealth.all(state()).stream()
                 .flatMap(image -> image.entry().getNamesList().stream())
@@ -150,7 +176,8 @@ record SearchIndex(PageModel model, UserRole role) {
                                     action("Roll back " + name, page + "/releases", NavItem.SERVICES),
                                     action("Change the image of " + name, page + "/settings#image", NavItem.SETTINGS),
                                     action("Change scaling of " + name, page + "/settings#scaling", NavItem.SETTINGS),
-                                    action("Add a route to " + name, page + "/settings#routes", NavItem.ROUTES)),
+                                    action("Add a route to " + name, page + "/settings#routes", NavItem.ROUTES)
+                                            .alsoFoundBy("domain")),
                             run.stream());
                 });
     }

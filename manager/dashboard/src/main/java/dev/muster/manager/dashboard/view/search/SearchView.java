@@ -22,7 +22,7 @@ public record SearchView(String text, List<Hit> hits, int more) {
         List<String> words =
                 Stream.of(wanted.split("\\s+", -1)).limit(MAX_WORDS).toList();
         var index = new SearchIndex(model, role);
-        var named = index.all(words).filter(hit -> words.stream().allMatch(LetterCase.lower(hit.name())::contains));
+        var named = index.all(words).filter(hit -> hit.matches(words));
         List<Hit> found = Stream.concat(index.withId(text), named)
                 .distinct()
                 .sorted(Comparator.comparingInt(hit -> rank(hit, wanted)))

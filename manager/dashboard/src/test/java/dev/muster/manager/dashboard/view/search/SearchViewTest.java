@@ -62,6 +62,36 @@ class SearchViewTest {
     }
 
     @Test
+    void aFloatingAddressIsFoundByItsKindAndItsAddress() {
+        var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        changed.addFloatingAddressesBuilder()
+                .setId("a1")
+                .getSpecBuilder()
+                .setName("edge")
+                .addAddresses("192.0.2.100");
+        cluster.replace(changed.build());
+        assertThat(addresses("192.0.2.100")).containsExactly("/routes#addresses");
+        assertThat(search(UserRole.VIEWER, "floating").hits())
+                .map(Hit::name)
+                .containsExactly("edge 192.0.2.100", "Create a floating address");
+    }
+
+    @Test
+    void theWordsOfOtherProductsFindRoutesAndJobs() {
+        cluster.create(Specs.scheduled("report", "@daily", ""));
+        assertThat(addresses("cron")).containsExactly("/services/report", "/create#schedule");
+        assertThat(addresses("domain shop"))
+                .containsExactly("/routes?q=shop.example.com%2Fapi", "/services/shop_web/settings#routes");
+    }
+
+    @Test
+    void anImageLeadsToTheServicesThatUseIt() {
+        cluster.create(Specs.image(Specs.replicated("one", 1), "redis:7"));
+        cluster.create(Specs.image(Specs.replicated("two", 1), "redis:7"));
+        assertThat(addresses("redis")).containsExactly("/services?q=redis%3A7");
+    }
+
+    @Test
     void aNodeIsFoundByItsAddress() {
         cluster.node(
                 "node2", node -> node.setStatus(node.getStatus().toBuilder().setAddress("192.0.2.7")));
