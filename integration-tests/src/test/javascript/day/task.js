@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { choose } from "../pages.js";
-import { open, page } from "./browser.js";
+import { context, open, page } from "./browser.js";
 
 test("a task shows its states and files, and is replaced", async () => {
   await open("/create");
@@ -32,10 +32,17 @@ test("a task shows its states and files, and is replaced", async () => {
   assert.match(await readFile(await (await download).path(), "utf8"), /localhost/);
 
   await open(`/tasks/${old}`);
+  const [shell] = await Promise.all([context.waitForEvent("page"), page.getByText("Open a shell").click()]);
+  await shell.getByText("Connected", { exact: true }).waitFor();
   await choose(page, "Replace this task…");
   await page.click("#replace .primary");
   await page.waitForSelector(`dt:text-is('Replaces') + dd:has-text('${old}')`);
   await page.waitForSelector(".sentence:has-text('has been running')");
+  const replacement = await page.locator("dt:text-is('ID') + dd").innerText();
+  await shell.getByRole("button", { name: "Connect again" }).click();
+  await shell.getByText("Connected", { exact: true }).waitFor();
+  assert.equal(await shell.locator("#task").innerText(), replacement.slice(0, 12));
+  await shell.close();
 
   await open("/services/single");
   await choose(page, "Remove…");

@@ -19,6 +19,8 @@ let socket;
 /** Input and sizes that wait until the manager has confirmed earlier ones. @type {(string | Uint8Array<ArrayBuffer>)[]} */
 let waiting = [];
 let unconfirmed = 0;
+/** The task's slot, such as web.2, once the manager has named it. */
+let ownSlot = '';
 
 function applyTheme() {
   const choice = localStorage.getItem('theme');
@@ -51,23 +53,25 @@ function link(id, text, address) {
   element(id).setAttribute('href', address);
 }
 
-/** @param {{ task: string, service: string, slot: number, node: string }} about */
+/** @param {{ task: string, service: string, slot: string, node: string }} about */
 function name({ task, service, slot, node }) {
-  const place = slot ? `${service}.${slot}` : service;
-  link('service', place, `/services/${encodeURIComponent(service)}`);
+  ownSlot = slot;
+  history.replaceState(null, '', `/shell/${task}`);
+  link('service', slot, `/services/${encodeURIComponent(service)}`);
   link('node', node, `/nodes/${encodeURIComponent(node)}`);
   link('task', task.slice(0, 12), `/tasks/${task}`);
   element('about').hidden = false;
-  document.title = `${place} on ${node} · ${task.slice(0, 12)} · Shell`;
+  document.title = `${slot} on ${node} · ${task.slice(0, 12)} · Shell`;
 }
 
 /**
  * Runs a command until it ends.
  * @param {string[]} command empty for the image's shell
+ * @param {string} target a task or a slot
  * @returns {Promise<{ code?: number, error?: string, refused?: string }>} how it ended; empty if the connection was lost
  */
-async function run(command) {
-  const own = await connect(`/terminal/${location.pathname.slice('/shell/'.length)}`);
+async function run(command, target = location.pathname.slice('/shell/'.length)) {
+  const own = await connect(`/terminal/${target}`);
   own.send(JSON.stringify({ rows: terminal.rows, columns: terminal.cols, command }));
   socket = own;
   waiting = [];
@@ -100,6 +104,10 @@ async function open() {
   /** @param {{ code?: number, error?: string }} end */
   const isMissing = end => end.code === NOT_FOUND && Boolean(end.error);
   let end = await run(command);
+  if (end.refused && ownSlot) {
+    terminal.write(`The shell was refused: ${end.refused}. Trying the current task of ${ownSlot}.\r\n`);
+    end = await run(command, encodeURIComponent(ownSlot));
+  }
   if (isMissing(end) && !command.length) end = await run(['bash']);
   if (isMissing(end) && !command.length) {
     say('warn', 'This image has neither bash nor sh. Enter a command that it has.');

@@ -15,6 +15,7 @@ import dev.muster.http.WebSocket;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.SlotNames;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
@@ -183,7 +184,7 @@ final class Shell {
             tell(Map.of(
                     "task", taskId,
                     "service", task.get().getServiceName(),
-                    "slot", task.get().getSlot(),
+                    "slot", SlotNames.of(state, task.get()),
                     "node", NodeName.of(state, task.get().getNodeId())));
         }
     }
