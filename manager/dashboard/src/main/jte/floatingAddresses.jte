@@ -50,10 +50,10 @@
     id = "create-address",
     path = "/do/create-address",
     title = "Create a floating address",
-    command = "muster address create {address} {ips}",
+    command = "muster address create {address} {ips*$} {constraint?--constraint $} {hook?--hook $}",
     button = "Create",
     content = @`
-      <label>Name <input name="address" placeholder="web" autocomplete="off" required></label>
+      <label>Name <input name="address" placeholder="web" autocomplete="off" required autofocus></label>
       <label>
         A free IPv4 address, an IPv6 address, or both
         <input name="ips" placeholder="192.0.2.100 2001:db8::100" autocomplete="off">

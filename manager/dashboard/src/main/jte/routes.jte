@@ -10,7 +10,7 @@
     @template.addRoute(frame = frame, targets = view.targets(), css = "primary")
   `,
   content = @`
-    @template.problems(frame = frame, problems = view.problems())
+    @template.problems(frame = frame, problems = view.problems(), here = "/routes#addresses")
     <section class="section">
       @if(view.isEmpty())
         @template.heading(title = "Your first route")

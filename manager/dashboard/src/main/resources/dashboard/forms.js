@@ -15,17 +15,17 @@ function quoted(text) {
 
 /**
  * Writes the form's command. In data-command, {name} is a field's value; {name?--flag $:other} gives the flag for each
- * line of the value, or `other` if the value is empty.
+ * line of the value, or `other` if the value is empty. With * for ?, spaces and commas separate too.
  * @param {HTMLFormElement} form
  */
 function updateCommand(form) {
   const fields = new FormData(form);
   for (const code of form.querySelectorAll('[data-command]')) {
     if (!(code instanceof HTMLElement)) continue;
-    const command = (code.dataset.command || '').replace(/( ?)\{([\w.-]+)(?:\?([^}:]*):?([^}]*))?\}/g, (_, space, name, part, other) => {
+    const command = (code.dataset.command || '').replace(/( ?)\{([\w.-]+)(?:([?*])([^}:]*):?([^}]*))?\}/g, (_, space, name, kind, part, other) => {
       const value = String(fields.get(name) || '').trim();
       if (part !== undefined) {
-        const words = value.split(/\s*\n\s*/).filter(Boolean);
+        const words = value.split(kind === '*' ? /[\s,]+/ : /\s*\n\s*/).filter(Boolean);
         const flags = words.map(word => part.replace('$', () => quoted(word))).join(' ') || other;
         return flags && space + flags;
       }

@@ -81,7 +81,8 @@ class RoutesPageTest {
         cluster.replace(changed.build());
 
         assertThat(page("routes"))
-                .contains("Floating address web is held by no node.", "192.0.2.100", "remove-address-web");
+                .contains("Floating address web is held by no node.", "192.0.2.100", "remove-address-web")
+                .doesNotContain("See the address");
         assertThat(page("")).contains("Floating address web is held by no node");
     }
 
