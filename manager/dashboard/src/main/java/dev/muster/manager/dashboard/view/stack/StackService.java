@@ -9,6 +9,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;
 import dev.muster.manager.node.usage.UsageView.TaskUsage;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.text.Words;
 import java.math.BigDecimal;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.List;
  * A service on its stack's page, with its tasks and what they use. Pure.
  *
  * @param tasks empty if there are too many to draw
- * @param cores empty unless every running task has reported; so is the memory
+ * @param cores empty unless every task that runs on a node that is not down has reported; so is the memory
  */
 public record StackService(ServicesView.Row row, List<Mark> tasks, String cores, String memory) {
     private static final int MAX_DRAWN = 8;
@@ -34,7 +35,7 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
         }
         var slots = health.desired() > MAX_DRAWN ? List.<SlotHealth>of() : SlotHealth.all(state, service, model.now());
         var running = state.tasksByService(health.id()).stream()
-                .filter(TaskStates::up)
+                .filter(task -> TaskStates.up(task) && !NodeEligibility.isDown(state.node(task.getNodeId())))
                 .toList();
         var usage = running.stream()
                 .flatMap(task -> model.usage().task(task).stream())

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.DeployRecord;
+import dev.muster.api.Ids;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
+import dev.muster.api.NodeUsage;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.api.StackSpec;
 import dev.muster.api.StorageFailure;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.Volume;
@@ -57,6 +60,27 @@ class StackViewTest {
 
     private StackView view() {
         return StackView.of(model(Map.of()), "shop", false).orElseThrow();
+    }
+
+    @Test
+    void aTaskThatWasLostWithItsNodeDoesNotHideWhatTheOthersUse() {
+        deploy(web("v1"));
+        var lost = cluster.tasks("shop_web").getFirst();
+        cluster.nodeState(lost.getNodeId(), NodeState.NODE_DOWN);
+        cluster.run(Duration.ofMinutes(1));
+        var running = cluster.state().tasksByService(lost.getServiceId()).stream()
+                .filter(TaskStates::runs)
+                .findFirst()
+                .orElseThrow();
+        assertThat(cluster.state().task(lost.getId())).get().matches(TaskStates::up);
+        var report = NodeUsage.newBuilder()
+                .addTasks(Ids.number(running.getId()))
+                .addTaskCpuPercent(25)
+                .addTaskMemoryKib(2048)
+                .build();
+        var usage = new UsageView(Map.of(), Map.of(running.getNodeId(), report), Map.of());
+        var model = PageModel.of(cluster.state(), usage, cluster.now());
+        assertThat(StackService.of(model, model.services().getFirst()).cores()).isEqualTo("0.25");
     }
 
     @Test
