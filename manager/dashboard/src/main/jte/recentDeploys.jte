@@ -12,7 +12,7 @@
             <b>${deploy.stack()}</b> <span class="muted">#${deploy.number()}</span>
           </a>
           <time datetime="${deploy.made().exact()}">${deploy.made().dateTime()}</time>
-          <small>${deploy.result()}${deploy.detail().isEmpty() ? "" : ": " + deploy.detail()}</small>
+          <small>${deploy.outcome()}</small>
         </li>
       @endfor
     </ol>

@@ -89,7 +89,7 @@ public record Cause(Explained stored, String text, String brief) {
             case NODE_CHECK_FAILED -> "its node is failing";
             case VOLUME_HELD -> "its volume is held";
             case WRONG_DATA -> "its volume lacks its data";
-            case VOLUME_ELSEWHERE -> "its volume is on another node";
+            case VOLUME_ELSEWHERE -> "its volume is unavailable";
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
                 "waits for " + (subject.isEmpty() ? "a missing service" : subject);
             case PRE_START_FAILED -> "pre_start failed";

@@ -51,7 +51,10 @@ public final class BoundTasks {
         var volumes = volumes(service, task);
         if (!volumes.isEmpty()) {
             var advice = VolumeAdvice.ofLost(state, volumes, task.getNodeId());
-            var kept = KEPT + (Leases.protects(state, task) ? " or it fails over" : "");
+            // The advice may name other nodes.
+            var kept = "; the task may still run on " + NodeName.of(state, task.getNodeId())
+                    + ", and is kept until that node returns"
+                    + (Leases.protects(state, task) ? " or it fails over" : "");
             boolean rejoined = advice.ways().getFirst().action() == VolumeAdvice.Action.ADOPT;
             return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : kept)));
         }

@@ -112,15 +112,14 @@ public record Timeline(List<Event> events) {
         String who = task.getSlot() == 0 ? "the task" : "slot " + task.getSlot();
         String node = Nodes.hostname(state, task.getNodeId());
         String where = node.isEmpty() ? "" : "on " + node;
-        String version =
-                Images.version(state.revision(task).getTask().getContainer().getImage());
+        String image = Images.name(state.revision(task).getTask().getContainer().getImage());
         if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
             return new Occurrence(
                     at, Mark.BAD, who, ExitTexts.brief(state, task), "", where, false, Math.max(1, failures));
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;
-            return new Occurrence(at, Mark.OK, who, runs ? "runs " + version : "", "run " + version, where, false, 1);
+            return new Occurrence(at, Mark.OK, who, runs ? "runs " + image : "", "run " + image, where, false, 1);
         }
         return switch (task.getStatus().getState()) {
             case TASK_ORPHANED ->

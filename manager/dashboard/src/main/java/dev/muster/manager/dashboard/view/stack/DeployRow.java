@@ -82,6 +82,11 @@ public record DeployRow(
                                 && state.service(part.getId()).isPresent()));
     }
 
+    /** The result and its detail in one line. The detail of a rollback says what was rolled back. */
+    public String outcome() {
+        return detail.isEmpty() ? result : mark == Mark.WARN ? detail : result + ": " + detail;
+    }
+
     /** Such as {@code Created 3 services and 1 config. Changed web: image}. */
     private static String changes(DeployRecord deploy) {
         var all = deploy.getChangesList();

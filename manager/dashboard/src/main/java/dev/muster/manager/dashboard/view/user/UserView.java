@@ -35,7 +35,7 @@ public record UserView(
         return new UserView(
                 new Summary(
                         Mark.OK,
-                        user.getName() + " is " + user.getRole() + ".",
+                        user.getName() + " has the role " + user.getRole() + ".",
                         row.lastLogin()
                                 .map(login -> "The last login was " + login.text() + " ago.")
                                 .orElse("There was no login yet."),

@@ -60,7 +60,7 @@ class ServiceViewTest {
         assertThat(web.revisions().getFirst().fields()).contains(new PlanView.Field("image", "v1", "shop/web:2"));
         assertThat(web.timeline().events())
                 .extracting(Timeline.Event::text)
-                .contains("slot 1 runs 2", "Revision 2", "slot 1 stopped", "Revision 1");
+                .contains("slot 1 runs shop/web:2", "Revision 2", "slot 1 stopped", "Revision 1");
     }
 
     @Test
