@@ -77,7 +77,11 @@ test("the charts share one cursor, and follow the range", async () => {
   await open("/services/web?range=15m");
   await page.locator(".plot canvas").nth(1).waitFor();
   await page.locator(".charts").press("ArrowLeft");
-  await page.locator(".charts time").nth(1).getByText(/\d\d:\d\d/).waitFor();
+  await page
+    .locator(".charts time")
+    .nth(1)
+    .getByText(/\d\d:\d\d/)
+    .waitFor();
   await page.getByRole("link", { name: "24 h" }).click();
   await page.getByRole("img", { name: "CPU per task in the last 24 hours" }).locator("canvas").waitFor();
 });

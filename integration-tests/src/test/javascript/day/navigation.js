@@ -29,7 +29,8 @@ const arrives = async (navigate, path, heading) => {
   await page.evaluate(() => delete document.documentElement.dataset.first);
   await navigate();
   const first = await page.waitForFunction(
-    (wanted) => document.documentElement.dataset.first?.includes(`"${wanted}"`) && document.documentElement.dataset.first,
+    (wanted) =>
+      document.documentElement.dataset.first?.includes(`"${wanted}"`) && document.documentElement.dataset.first,
     path,
     POLL,
   );
@@ -79,9 +80,9 @@ test("so is the page after a search, a link, a reload, Back and Forward", async 
 });
 
 test("after a session has ended in a form, signing in brings the form back with its edits", async () => {
-  await page.getByText("trip_web is healthy.").waitFor();
   await page.goto(`${site}${SERVICE}/settings#image`);
-  const command = page.locator("[name=args]");
+  await page.getByText("trip_web is healthy.").waitFor();
+  const command = page.locator("#service-form #image [name=args]");
   await command.fill("sleep 2h");
   await open("/users/olga");
   await admin.getByRole("button", { name: "End", exact: true }).click();

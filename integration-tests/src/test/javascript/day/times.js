@@ -10,12 +10,12 @@ import { open, page } from "./browser.js";
  */
 async function assertLocal(element) {
   const [text, title] = await element.evaluate((one) => [one.textContent, one.getAttribute("title")]);
-  const [, hour, minute] = /(\d\d):(\d\d)[:.\d]* UTC$/.exec(title ?? "") ?? assert.fail(`no UTC in ${title}`);
+  const [, hour, minute] = /(\d\d):(\d\d)[:.\d]*\sUTC$/.exec(title ?? "") ?? assert.fail(`no UTC in ${title}`);
   const expected = new Date(Date.UTC(2026, 0, 1, Number(hour) + 5, Number(minute) + 45)).toISOString().slice(11, 16);
-  assert.match(text ?? "", new RegExp(`(^|\\s)${expected}(?![:\\d]* UTC)`));
+  assert.match(text ?? "", new RegExp(`(^|\\s)${expected}(?![:\\d]*\\sUTC)`));
 }
 
-test("times are local in lists, sentences, charts and logs, and a program's text stays as it is", async () => {
+test("times are local in lists, sentences, charts and logs, and the user's text stays as it is", async () => {
   await open("/deploy");
   await page.getByLabel("Name of the stack").fill("zone");
   await page
@@ -32,6 +32,9 @@ test("times are local in lists, sentences, charts and logs, and a program's text
   await page.locator(".plot canvas").first().waitFor();
   await page.locator(".charts").press("ArrowLeft");
   await assertLocal(page.locator(".charts time").first());
+
+  await open("/services/zone_web/releases#definition");
+  assert.match(await page.locator("#definition").innerText(), /echo at 01:02 UTC/);
 
   await open("/services/zone_web/logs");
   const line = page.locator("#log li", { hasText: "at 01:02 UTC" });

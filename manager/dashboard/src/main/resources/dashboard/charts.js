@@ -1,6 +1,6 @@
 // Draws the charts of charts.jte with uPlot. The page has all values as text, so this only places them.
 // @ts-check
-import { local } from './times.js';
+import { local, utcText } from './times.js';
 
 /** @typedef {import('./vendor/uplot.min.js').default} Plot */
 /** @typedef {typeof import('./vendor/uplot.min.js').default} Library */
@@ -160,7 +160,7 @@ function showCursor() {
     const figure = target.closest('figure') || target;
     const time = plot.data[0][cursor];
     plot.setCursor(time ? { left: Math.max(0, plot.valToPos(time, 'x')), top: 1 } : { left: -10, top: -10 });
-    all(figure, 'time').forEach(element => { element.textContent = time ? new Date(time * 1000).toISOString().slice(0, 19).replace('T', ' ') + ' UTC' : ''; });
+    all(figure, 'time').forEach(element => { element.textContent = time ? utcText(time * 1000) : ''; });
     for (const line of all(figure, '[data-values]')) {
       all(line, 'b')[0].textContent = (time ? texts(line)[cursor] : line.dataset.latest) || '';
     }

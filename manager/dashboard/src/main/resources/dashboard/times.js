@@ -2,10 +2,10 @@
 // sentences. Wherever such a text enters the page, it is replaced, and its element gets the original as a tooltip.
 // @ts-check
 
-/** Without a date, it is today in UTC. Text in quotation marks is the user's, and matches only to be skipped. */
-const UTC_TIME = /“[^”]*”|\b(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)(:\d\d)?(?: UTC)+\b/g;
-/** Text of users and programs, and the fields of forms, whose schedules have a zone of their own. */
-const VERBATIM = 'code, pre, textarea, .mono, .editor, [contenteditable], [data-lines], #service-form .field';
+/** A no-break space before the zone, which Age.java writes, tells it from users' text. Without a date, it is today in UTC. */
+const UTC = '\u00a0UTC';
+const UTC_TIME = /\b(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)(:\d\d)?\u00a0UTC(?: UTC)?/g;
+const VERBATIM = 'code, pre, textarea, [contenteditable], [data-lines]';
 
 /**
  * The date and the time of day in the browser's zone.
@@ -15,6 +15,12 @@ export function local(millisecond) {
   const text = new Date(millisecond - new Date(millisecond).getTimezoneOffset() * 60000).toISOString();
   return { day: text.slice(0, 10), clock: text.slice(11, 19) };
 }
+
+/**
+ * A time as the manager writes it.
+ * @param {number} millisecond of the epoch
+ */
+export const utcText = millisecond => new Date(millisecond).toISOString().slice(0, 19).replace('T', ' ') + UTC;
 
 /**
  * Converts the times in a text. They have a date unless it is today.
@@ -34,14 +40,14 @@ export function localText(text, originals = []) {
 /** @param {Text} node */
 function convert(node) {
   const parent = node.parentElement;
-  if (!node.data.includes(' UTC') || !parent || parent.closest(VERBATIM)) return;
+  if (!node.data.includes(UTC) || !parent || parent.closest(VERBATIM)) return;
   /** @type {string[]} */
   const originals = [];
   const text = localText(node.data, originals);
   if (!originals.length) return;
   node.data = text;
   // The tooltip's first line is the element's own.
-  const own = parent.title.split('\n').filter(line => line && !line.endsWith(' UTC'));
+  const own = parent.title.split('\n').filter(line => line && !line.endsWith('UTC'));
   parent.title = [...own, ...originals].join('\n');
 }
 
@@ -63,7 +69,7 @@ export function localPage(html) {
   const page = Object.assign(document.createElement('template'), { innerHTML: html }).content;
   // An age such as "3 min" has its time in the tooltip.
   for (const age of page.querySelectorAll('time')) {
-    if (age.title.endsWith(' UTC')) age.title = `${localText(age.title)} local time\n${age.title}`;
+    if (age.title.endsWith(UTC)) age.title = `${localText(age.title)} local time\n${age.title}`;
   }
   localize(page);
   const zone = new Intl.DateTimeFormat(undefined, { timeZoneName: 'short' }).formatToParts().find(part => part.type === 'timeZoneName');
@@ -81,7 +87,7 @@ export function typedInUtc(text) {
   const at = new Date(`${date || local(Date.now()).day}T${clock || '00:00'}`);
   if (!(date || clock) || Number.isNaN(at.getTime())) return text;
   if (!date && at.getTime() > Date.now()) at.setDate(at.getDate() - 1);
-  return `${at.toISOString().slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`;
+  return utcText(at.getTime());
 }
 
 // Dialogs, plans and notices. The observer runs before the browser draws them.

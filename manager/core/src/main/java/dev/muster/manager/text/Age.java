@@ -9,17 +9,20 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * A point in time for display: how long ago it was, and the exact time. A time of day ends in {@code UTC}, by which the
+ * A point in time for display: how long ago it was, and the exact time. A time of day ends in {@link #UTC}, by which the
  * dashboard's {@code times.js} finds it and shows it in the reader's zone.
  */
 public record Age(Instant at, Instant now) {
+    /** The no-break space tells these times from any in users' text, which pages must not change. */
+    public static final String UTC = "\u00a0UTC";
+
     private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
 
     private static final DateTimeFormatter MINUTE =
-            DateTimeFormatter.ofPattern("HH:mm 'UTC'").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
@@ -48,7 +51,7 @@ public record Age(Instant at, Instant now) {
 
     /** The time of day, with the date if that was not today. */
     public String clock() {
-        return (isToday() ? CLOCK : DAY).format(at);
+        return (isToday() ? CLOCK : DAY).format(at) + UTC;
     }
 
     /** For sentences: as {@link #minute}, but only the day in UTC if that is two days away or more. */
@@ -58,7 +61,17 @@ public record Age(Instant at, Instant now) {
 
     /** As {@link #clock}, with a precision of one minute. */
     public String minute() {
-        return (isToday() ? MINUTE : DAY).format(at);
+        return (isToday() ? MINUTE : DAY).format(at) + UTC;
+    }
+
+    /** As {@link #clock}, in ASCII: for texts that also go to terminals and notifications. */
+    public String plainClock() {
+        return clock().replace(UTC, " UTC");
+    }
+
+    /** As {@link #minute}, in ASCII. */
+    public String plainMinute() {
+        return minute().replace(UTC, " UTC");
     }
 
     /** For the {@code datetime} attribute. */

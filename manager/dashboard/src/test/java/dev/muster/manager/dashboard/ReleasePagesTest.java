@@ -247,7 +247,7 @@ class ReleasePagesTest extends PagesScenario {
         var job = Specs.image(Specs.service("web"), "bad").setReplicatedJob(ReplicatedJobMode.getDefaultInstance());
         job.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         create(job, Map.of("muster.schedule", "30 2 * * *"));
-        assertThat(web()).contains("web is scheduled.", "02:30:00 UTC, in 2 h");
+        assertThat(web()).contains("web is scheduled.", "02:30:00\u00a0UTC, in 2 h");
         assertThat(page("")).contains("All services are healthy.");
 
         press(web(), "run-job");

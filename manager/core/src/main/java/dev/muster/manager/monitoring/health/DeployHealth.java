@@ -41,7 +41,7 @@ public final class DeployHealth {
                             deploy.getMeta().getUpdatedAt(),
                             stack,
                             "has a deploy that was rolled back")
-                    .setWhy("Deploy " + deploy.getNumber() + " of " + new Age(Timestamps.instant(at), now).minute()
+                    .setWhy("Deploy " + deploy.getNumber() + " of " + new Age(Timestamps.instant(at), now).plainMinute()
                             + ": " + deploy.getDetail() + "."
                             + (keeping.isEmpty()
                                     ? ""

@@ -134,7 +134,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         var to = "to " + (plan.volumes().isEmpty() ? "another node" : NodeName.of(state, plan.standbyNode()));
         if (plan.beginsAt().filter(now::isBefore).isPresent()) {
             return "begins to fail over " + to + " at "
-                    + new Age(plan.beginsAt().get(), now).clock() + ", unless " + home() + " returns";
+                    + new Age(plan.beginsAt().get(), now).plainClock() + ", unless " + home() + " returns";
         }
         return mark() == Mark.RUN
                 ? "is failing over " + to

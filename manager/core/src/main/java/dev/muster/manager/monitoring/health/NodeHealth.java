@@ -172,7 +172,7 @@ public final class NodeHealth {
         return switch (status.getState()) {
             case NODE_DOWN ->
                 "It sends no heartbeats, and was marked as down at "
-                        + new Age(Timestamps.instant(status.getSince()), now).minute() + ".";
+                        + new Age(Timestamps.instant(status.getSince()), now).plainMinute() + ".";
             case NODE_DISCONNECTED ->
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
             default -> "The leader has not heard from it yet. With a new leader, this can take ten seconds.";

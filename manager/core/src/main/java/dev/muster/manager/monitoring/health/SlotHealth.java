@@ -201,7 +201,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     /** Why a failing or restarting slot has no task that lasts. */
     public String failure(ClusterState state, Instant now) {
         String slot = task.getSlot() == 0 ? "A task" : "Slot " + task.getSlot();
-        String often = times() > 1 ? ", " + Words.times(times()) + " since " + new Age(since(), now).minute() : "";
+        String often = times() > 1 ? ", " + Words.times(times()) + " since " + new Age(since(), now).plainMinute() : "";
         if (last.isEmpty()) {
             return slot + " ends" + often;
         }

@@ -164,7 +164,7 @@ public final class StorageHealth {
         if (VolumePolicies.overdue(volume, now)) {
             var due = new Age(Timestamps.instant(volume.getBackupDueAt()), now);
             return Optional.of(problem(Topic.BACKUP, volume, volume.getBackupDueAt(), "has an overdue backup")
-                    .setWhy(("It was due at " + due.clock() + ". " + failure).strip())
+                    .setWhy(("It was due at " + due.plainClock() + ". " + failure).strip())
                     .setFix(fix)
                     .build());
         }
@@ -193,7 +193,7 @@ public final class StorageHealth {
         var since = VolumePolicies.standbyAwaitedSince(volume);
         return VolumePolicies.standbyLate(volume, now)
                 ? Optional.of(problem(Topic.STANDBY, volume, Timestamps.of(since), "has no recent standby copy")
-                        .setWhy("None was completed since " + new Age(since, now).clock() + ".")
+                        .setWhy("None was completed since " + new Age(since, now).plainClock() + ".")
                         .setFix(fix)
                         .build())
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.manager.text.Age;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -87,7 +88,8 @@ public record PageText(String text, List<Link> links) {
             new Rule("tasks wait until one does|until a second node", "$0", "See the nodes", "/nodes"),
             new Rule(" with `muster registry (?:logout|untrust)`", "", "", ""),
             new Rule("Run `muster stack follow` again", "Follow the repository again", "", ""),
-            new Rule("(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)Z", "$1 $2 UTC", "", ""));
+            new Rule("(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)Z", "$1 $2" + Age.UTC, "", ""),
+            new Rule("\\b((?:at|since|of) (?:[\\d-]{10} )?\\d\\d:[\\d:]{2,5}) UTC", "$1" + Age.UTC, "", ""));
 
     /** A link that follows the text. */
     public record Link(String label, String address) {}

@@ -62,8 +62,9 @@ class FreshnessTest {
     void aManagerThatIsCutOffSendsPeopleToTheOthers() {
         Freshness cutOff = freshness(60, 1, OUTAGE);
         assertThat(cutOff.sentence())
-                .isEqualTo("This manager has had no contact with other managers since 00:00:00 UTC. What you see is"
-                        + " from then.");
+                .isEqualTo(
+                        "This manager has had no contact with other managers since 00:00:00\u00a0UTC. What you see is"
+                                + " from then.");
         assertThat(cutOff.more()).startsWith("Check the other managers first.").contains(OUTAGE);
         assertThat(cutOff.readOnly()).isTrue();
         assertThat(cutOff.others()).hasSize(1);
@@ -73,7 +74,7 @@ class FreshnessTest {
     void withoutAMajorityItSaysHowManyAnswerAndWhatToDo() {
         Freshness minority = freshness(60, 2, OUTAGE);
         assertThat(minority.sentence())
-                .isEqualTo("Only 2 of 3 managers respond, since 00:00:00 UTC. Nothing can be changed.");
+                .isEqualTo("Only 2 of 3 managers respond, since 00:00:00\u00a0UTC. Nothing can be changed.");
         assertThat(minority.more()).isEqualTo(OUTAGE + ".");
         assertThat(minority.readOnly()).isTrue();
     }
@@ -100,7 +101,7 @@ class FreshnessTest {
                     .isEqualTo("1 of 3 managers responds.");
         }
         Frame service = Frame.of(model, "services", "a", UserRole.VIEWER, healthy, cutOff);
-        assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00 UTC: web is healthy.");
+        assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00\u00a0UTC: web is healthy.");
         assertThat(service.now().at()).isEqualTo(SINCE);
     }
 }

@@ -2,7 +2,9 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.manager.text.Age;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,13 @@ class PageTextTest {
 
         assertThat(text.text()).isEqualTo(shown);
         assertThat(text.links()).extracting(PageText.Link::address).containsExactly(address);
+    }
+
+    @Test
+    void timesAreMarkedForTheBrowser() {
+        assertThat(PageText.of("down at 10:02 UTC, copy of 2026-01-01T00:00:01Z, due since 2026-01-02 03:30 UTC."))
+                .isEqualTo("down at 10:02%1$s, copy of 2026-01-01 00:00:01%1$s, due since 2026-01-02 03:30%1$s."
+                        .formatted(Age.UTC));
     }
 
     @ParameterizedTest

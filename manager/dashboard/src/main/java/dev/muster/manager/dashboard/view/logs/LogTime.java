@@ -15,8 +15,8 @@ final class LogTime {
 
     /** @throws SyntaxFailure if the text is not a time */
     static Instant parse(String text, Instant now) {
-        if (text.matches("[0-9-]{10} " + CLOCK + " UTC")) {
-            return Moment.parse(text.replace(" UTC", "").replace(' ', 'T'), now);
+        if (text.matches("[0-9-]{10} " + CLOCK + "\\hUTC")) {
+            return Moment.parse(text.replaceFirst("\\hUTC", "").replace(' ', 'T'), now);
         }
         if (!text.matches(CLOCK)) {
             return Moment.parse(text, now);

@@ -118,7 +118,7 @@ class HeadlineTest {
         assertThat(web().head().health().reason())
                 .matches(
                         end == TaskState.TASK_COMPLETE
-                                ? "Slot 1 exits without an error after [23] s, [0-9]{2} times since 00:00 UTC\\."
+                                ? "Slot 1 exits without an error after [23] s, [0-9]{2} times since 00:00\\hUTC\\."
                                 : "Slot 1 fails: .*");
 
         cluster.agents().image("usage", new Behaviour.Runs());
