@@ -41,6 +41,7 @@
         <acme4j.version>4.0.0</acme4j.version>
         <!-- Coverage-guided fuzzing. Only deploy/fuzz.sh fetches it. -->
         <jazzer.version>0.30.0</jazzer.version>
+        <angus-mail.version>2.0.5</angus-mail.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>
@@ -321,6 +322,12 @@
                 <groupId>org.shredzone.acme4j</groupId>
                 <artifactId>acme4j-client</artifactId>
                 <version>${acme4j.version}</version>
+            </dependency>
+            <!-- Notifications by email: SMTP, its logins, and the encoding of headers and text. -->
+            <dependency>
+                <groupId>org.eclipse.angus</groupId>
+                <artifactId>angus-mail</artifactId>
+                <version>${angus-mail.version}</version>
             </dependency>
             <!-- Schedules in cron's grammar, whose rules for days and weeks are easy to get wrong. -->
             <dependency>

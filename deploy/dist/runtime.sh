@@ -2,7 +2,7 @@
 # Makes the Java runtime of the package for $architecture, from the modules of the JDK in $jdk, or else of the one in
 # $JAVA_HOME. Needs $strip; sourced after say.sh.
 
-# The modules that jdeps lists, except those that libraries use only if present (java.desktop, java.sql, jdk.jfr).
+# The modules that jdeps lists, except those that libraries use only if present (java.desktop, java.sql, java.xml, jdk.jfr).
 modules=java.base,java.logging,java.management,java.naming,java.net.http,jdk.management,jdk.unsupported
 
 # keep_providers FILE: keeps only those security providers in FILE that the modules contain. A JVM looks for a missing

@@ -50,6 +50,11 @@
             <groupId>org.shredzone.acme4j</groupId>
             <artifactId>acme4j-client</artifactId>
         </dependency>
+        <!-- Notifications by email. -->
+        <dependency>
+            <groupId>org.eclipse.angus</groupId>
+            <artifactId>angus-mail</artifactId>
+        </dependency>
         <!-- Schedules. -->
         <dependency>
             <groupId>com.cronutils</groupId>

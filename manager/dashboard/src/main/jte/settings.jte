@@ -24,19 +24,7 @@
     `)
     !{var notifications = view.notifications();}
     @template.settingsGroup(id = "notifications", title = "Notifications", status = notifications.status(), content = @`
-      @template.settingsForm(frame = frame, group = notifications, subject = "notifications", note = @`
-        Each problem, and its end, is posted to one URL in Slack's format. A failure that lasts is repeated each day.
-      `)
-      @if(view.notifies())
-        <form id="test-notification" class="part actions" data-path="/do/test-notification"
-              data-keep="${notifications.key()}">
-          @template.action(frame = frame, role = UserRole.ADMIN, text = "Send a test")
-          @template.action(
-            frame = frame, role = UserRole.ADMIN, text = "Remove the receiver…", dialog = "silence", css = "danger")
-          <span class="muted working">Waiting for the result…</span>
-          <p class="error mistake" role="alert" hidden></p>
-        </form>
-      @endif
+      @template.settingsReceivers(frame = frame, view = notifications)
     `)
     @template.settingsGroup(id = "heartbeat-url", title = "Heartbeat", status = view.heartbeat().status(), content = @`
       @template.settingsForm(frame = frame, group = view.heartbeat(), subject = "the heartbeat", note = @`

@@ -31,13 +31,18 @@
     </p>
     @template.confirmation(label = "Type “replace the root”")
   `)
-@if(view.notifies())
+@for(var row : view.notifications().rows())
   @template.dialog(
-    id = "silence",
-    path = "/do/notifications",
-    title = "Remove the receiver of notifications?",
-    command = "muster swarm update --notify ''",
+    id = "silence-" + row.name(),
+    path = "/do/receivers",
+    title = "Remove the receiver " + row.name() + "?",
+    command = "muster swarm update --notify " + (row.others().isEmpty() ? "''" : row.others()),
     button = "Remove",
-    fields = Map.of("shown", view.notifications().form().fingerprint(), "notify", ""),
-    content = @`<p>Nobody is told about problems, and waiting messages are dropped. The secret stays.</p>`)
-@endif
+    fields = Map.of("shown", view.notifications().shown(), "notify", row.others()),
+    content = @`
+      <p>
+        ${row.others().isEmpty() ? "Nobody is told about problems" : "The other receivers stay"}, and the messages that
+        wait for this one are dropped. The secret stays.
+      </p>
+    `)
+@endfor

@@ -54,6 +54,7 @@ class DashboardRolesTest {
 
         viewer /settings
         admin join-commands rotate-token rotate-root settings certificates route-settings
+        admin email-receiver receivers
         admin notifications heartbeat-url test-notification set-backup-target remove-backup-target back-up-state
 
         admin /users /audit add-user invite user-role sign-out remove-user

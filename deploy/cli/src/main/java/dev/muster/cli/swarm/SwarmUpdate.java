@@ -35,7 +35,11 @@ final class SwarmUpdate {
     static Flags flags() {
         return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
                         .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
-                        .text("notify", "secret", "", "Report failures to the URL in this secret; '' disables it")
+                        .list(
+                                "notify",
+                                "secret",
+                                "Report failures to the webhook or mail server in each of these secrets; '' disables it",
+                                _ -> {})
                         .text(
                                 "notify-heartbeat",
                                 "secret",
@@ -70,7 +74,12 @@ final class SwarmUpdate {
         var spec = cluster.getSpec().toBuilder();
         ClusterFlags.apply(flags, spec);
         ExternalCaFlag.apply(flags, spec, "");
-        flags.find("notify").ifPresent(spec::setNotifySecret);
+        if (flags.has("notify")) {
+            spec.setNotifySecret(String.join(",", flags.list("notify")));
+            if (spec.getNotifySecret().contains(",") && cluster.getFeatureLevel() < FeatureLevel.V0_3_0) {
+                throw new CommandFailure(FeatureLevel.required("more than one --notify", FeatureLevel.V0_3_0));
+            }
+        }
         flags.find("notify-heartbeat").ifPresent(spec::setNotifyHeartbeatSecret);
         LEVELS.forEach((flag, level) -> {
             if (flags.has(flag) && cluster.getFeatureLevel() < level) {

@@ -36,6 +36,7 @@ import dev.muster.manager.monitoring.loop.HeartbeatSender;
 import dev.muster.manager.monitoring.loop.Notifier;
 import dev.muster.manager.monitoring.metrics.TaskWatch;
 import dev.muster.manager.monitoring.metrics.TimedLoop;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.node.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.node.logs.LogBroker;
@@ -149,7 +150,7 @@ record LeaderWork(
                                 context.sources().secureRandom()),
                         new SwarmWatch(transactions, nodes),
                         transactions),
-                new Notifier(term.states(), term.proposer(), health, webhook::post, clock),
+                new Notifier(term.states(), term.proposer(), health, new Receivers(webhook)::post, clock),
                 new HeartbeatSender(term.proposer(), health, webhook::ping, handover::diskHangs, clock));
     }
 }

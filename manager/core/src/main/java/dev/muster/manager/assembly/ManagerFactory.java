@@ -22,7 +22,7 @@ import dev.muster.manager.consensus.raft.StateOnDisk;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.image.shared.ImageStore;
 import dev.muster.manager.monitoring.loop.OutageNotifier;
-import dev.muster.manager.monitoring.notify.Webhooks;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.node.logs.LogBroker;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -187,7 +187,7 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
         return new OutageNotifier(
                 raft.member().nodeId(),
                 () -> StateOnDisk.peek(raft, keys),
-                new Webhooks(context.outbound())::post,
+                new Receivers(context.outbound())::post,
                 raft.directory());
     }
 }

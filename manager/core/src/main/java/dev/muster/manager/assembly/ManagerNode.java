@@ -34,7 +34,7 @@ import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.loop.OutageNotifier;
 import dev.muster.manager.monitoring.metrics.ServiceMetrics;
 import dev.muster.manager.monitoring.metrics.TaskWatch;
-import dev.muster.manager.monitoring.notify.Webhooks;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.node.channel.CallRouter;
 import dev.muster.manager.node.channel.ChannelEndpoint;
 import dev.muster.manager.node.channel.LegacyExecEndpoint;
@@ -208,7 +208,7 @@ public final class ManagerNode implements AutoCloseable {
                 nodes,
                 externalCa(),
                 context.repositories(),
-                new Deliveries.Senders(new Webhooks(context.outbound())::post, () -> stateSender.run()),
+                new Deliveries.Senders(new Receivers(context.outbound())::post, () -> stateSender.run()),
                 Optional.of(images),
                 context.outbound().environment(),
                 () -> usage.latest().traffic(),

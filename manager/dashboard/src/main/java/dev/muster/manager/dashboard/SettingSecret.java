@@ -37,21 +37,26 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
             return new SettingSecret(typed, "", Optional.empty());
         }
         var name = typed.isEmpty() ? field.replaceFirst("-secret$", "") : typed;
-        var existing =
-                calls
-                        .call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
-                        .getSecretsList()
-                        .stream()
-                        .filter(secret ->
-                                secret.getSpec().getAnnotations().getName().equalsIgnoreCase(name))
-                        .findFirst();
-        if (existing.isPresent() && !name.equalsIgnoreCase(used)) {
+        var secrets = calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance());
+        return of(secrets.getSecretsList(), name, content, name.equalsIgnoreCase(used));
+    }
+
+    /** Refuses to replace one of these secrets, unless the setting already has it: {@code used}. */
+    static SettingSecret of(List<Secret> secrets, String name, String content, boolean used) {
+        var existing = named(secrets, name);
+        if (existing.isPresent() && !used) {
             throw new HttpFailure(
                     409,
                     "The secret " + name + " already exists. Type another name for the new one, or type"
                             + " only this name to use the secret as it is.");
         }
         return new SettingSecret(name, content, existing);
+    }
+
+    static Optional<Secret> named(List<Secret> secrets, String name) {
+        return secrets.stream()
+                .filter(secret -> secret.getSpec().getAnnotations().getName().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     boolean isTyped() {

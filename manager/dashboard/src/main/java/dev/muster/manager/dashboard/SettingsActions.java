@@ -16,8 +16,10 @@ import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.settings.SettingsForm;
 import dev.muster.manager.dashboard.view.settings.SpecForms;
+import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.route.ExternalAccount;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
@@ -37,7 +39,9 @@ record SettingsActions(Calls calls) {
                 .add("settings", update, SettingsActions::general)
                 .add("certificates", update, SettingsActions::certificates)
                 .add("route-settings", update, SettingsActions::routes)
-                .add("notifications", update, SettingsActions::notifications)
+                .add("notifications", update, SettingsActions::webhook)
+                .add("email-receiver", update, SettingsActions::email)
+                .add("receivers", update, SettingsActions::receivers)
                 .add("heartbeat-url", update, SettingsActions::heartbeat)
                 .add("test-notification", update.recording(Recorded.REQUEST), (own, _) -> own.test());
     }
@@ -135,14 +139,30 @@ record SettingsActions(Calls calls) {
         return save(edit, spec.build(), "the settings for routes", List.of());
     }
 
-    private Outcome notifications(Form form) {
-        var edit = edit(form, SpecForms::notifications);
-        var secret = urlSecret(edit);
-        return save(
-                edit,
-                edit.spec().setNotifySecret(secret.name()).build(),
-                "the settings for notifications",
-                List.of(secret));
+    private Outcome webhook(Form form) {
+        return receiver(form, forms -> checked(forms.webhook(), "Webhook URL"));
+    }
+
+    private Outcome email(Form form) {
+        return receiver(form, ReceiverForms::email);
+    }
+
+    private Outcome receiver(Form form, Function<ReceiverForms, SettingSecret> read) {
+        var edit = edit(form, SpecForms::receivers);
+        var names = ClusterSettings.receivers(edit.cluster().getSpec());
+        var secret = read.apply(new ReceiverForms(calls, form, names));
+        var all = Stream.concat(names.stream(), Stream.of(secret.name()))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return save(edit, edit.spec().setNotifySecret(all).build(), "the receivers of notifications", List.of(secret));
+    }
+
+    /** Sets the whole list, which is how a receiver is removed and how that is undone. */
+    private Outcome receivers(Form form) {
+        var edit = edit(form, SpecForms::receivers);
+        var spec = edit.spec().setNotifySecret(edit.text("notify"));
+        return save(edit, spec.build(), "the receivers of notifications", List.of());
     }
 
     private Outcome heartbeat(Form form) {
@@ -163,18 +183,22 @@ record SettingsActions(Calls calls) {
             // The plan would show it, and it is a password.
             throw new HttpFailure(400, "“" + name.label() + "” takes a name. Put the URL into “" + url.label() + "”.");
         }
-        var secret = SettingSecret.of(calls, edit.form(), name.name(), url.name(), name.value());
-        if (secret.isTyped() && Webhooks.problem(secret.wanted()).isPresent()) {
-            throw new HttpFailure(400, "“" + url.label() + "” needs one https:// or http:// URL, without a login.");
+        return checked(SettingSecret.of(calls, edit.form(), name.name(), url.name(), name.value()), url.label());
+    }
+
+    private static SettingSecret checked(SettingSecret url, String label) {
+        if (url.isTyped() && Webhooks.problem(url.wanted()).isPresent()) {
+            throw new HttpFailure(400, "“" + label + "” needs one https:// or http:// URL, without a login.");
         }
-        return secret;
+        return url;
     }
 
     private Outcome test() {
         calls.testNotification();
-        boolean failed = !cluster().getNotifications().getError().isEmpty();
-        return new Done("The receiver has accepted the test message."
-                + (failed ? " The leader retries the waiting messages within 5 minutes." : ""));
+        var cluster = cluster();
+        boolean failed = !ReceiverHealth.of(cluster).isEmpty();
+        return new Done("The test message was delivered to " + Words.list(ClusterSettings.receivers(cluster.getSpec()))
+                + "." + (failed ? " The leader retries the waiting messages within 5 minutes." : ""));
     }
 
     /** Autolock is left to the command: a new key ends all sessions, also the one that would have to show it. */

@@ -24,11 +24,8 @@ record SettingsEffects(Calls calls, ClusterSpec before, ClusterSpec after) {
         var effects = new ArrayList<String>();
         certificates(effects);
         routes(effects);
-        if (!before.getNotifySecret().equalsIgnoreCase(after.getNotifySecret())) {
-            effects.add(
-                    after.getNotifySecret().isEmpty()
-                            ? "Nobody is told about problems, and waiting messages are dropped. The secret stays."
-                            : "The receiver gets a first message, and then the cluster's problems.");
+        if (!ClusterSettings.receivers(before).containsAll(ClusterSettings.receivers(after))) {
+            effects.add("The new receiver gets a first message, and then the cluster's problems.");
         }
         if (before.hasNotifyHeartbeatSecret()
                 && after.getNotifyHeartbeatSecret().isEmpty()) {

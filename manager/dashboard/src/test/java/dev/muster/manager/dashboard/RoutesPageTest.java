@@ -65,6 +65,7 @@ class RoutesPageTest {
     void aFailingReceiverOfNotificationsIsAProblem() throws IOException {
         deployWeb("a.test");
         var changed = cluster.state().cluster().orElseThrow().toBuilder();
+        changed.getSpecBuilder().setNotifySecret("hook");
         changed.getNotificationsBuilder().setError("the request timed out");
         cluster.replace(changed.build());
         assertThat(List.of(page(""), page("settings"))).allMatch(page -> page.contains("the request timed out"));

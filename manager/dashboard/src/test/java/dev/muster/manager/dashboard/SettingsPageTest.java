@@ -37,12 +37,12 @@ import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +56,7 @@ class SettingsPageTest {
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
     private final Map<String, String> passwords = new HashMap<>();
-    private final List<String> posted = new ArrayList<>();
+    private final List<String> posted = new CopyOnWriteArrayList<>();
     private Optional<Webhooks.Failure> receiverFailure = Optional.empty();
     private UserRole role = UserRole.ADMIN;
 
@@ -90,7 +90,9 @@ class SettingsPageTest {
             new Deliveries.Senders(
                     (secret, _) -> {
                         posted.add(secret.getSpec().getData().toStringUtf8());
-                        return receiverFailure;
+                        return secret.getSpec().getData().toStringUtf8().startsWith("smtp")
+                                ? Optional.empty()
+                                : receiverFailure;
                     },
                     () -> {
                         throw ControlFailure.precondition("the disk is full");
@@ -280,14 +282,26 @@ class SettingsPageTest {
     void aTestHasTheResultOfTheReceiver() {
         assertThatThrownBy(() -> post("test-notification", Map.of())).hasMessageContaining("no receiver");
         save("notifications", "url", URL);
-        assertThat(post("test-notification", Map.of())).contains("has accepted");
-        save("notifications", "url", URL + "2");
+        assertThat(post("test-notification", Map.of())).contains("was delivered to notify.");
+        save("notifications", "url", URL + "2", "notify", "NOTIFY");
         receiverFailure = Optional.of(new Webhooks.Failure("status 404", false));
-        assertThatThrownBy(() -> post("test-notification", Map.of())).hasMessageContaining("not delivered: status 404");
+        assertThatThrownBy(() -> post("test-notification", Map.of())).hasMessageContaining("to notify: status 404");
         assertThat(posted).containsExactly(URL, URL + "2");
-        assertThat(page()).contains("Not delivered: status 404", "Notifications need attention.");
-        save("notifications", "notify", "");
+        assertThat(page()).contains("Not delivered to notify", "Notifications need attention.");
+        post("receivers", form("receivers"));
         assertThat(page()).contains("No receiver");
+    }
+
+    @Test
+    void eachReceiverHasItsOwnResult() {
+        save("notifications", "url", URL);
+        save("notifications", "url", URL + "2");
+        save("email-receiver", "server", "m.test", "user", "a", "password", " t0ken/", "from", "a@b", "to", "c@d e@f");
+        receiverFailure = Optional.of(new Webhooks.Failure("status 404", false));
+        assertThatThrownBy(() -> post("test-notification", Map.of()))
+                .hasMessageContaining("to notify: status 404; nor to notify-2: status 404. It was delivered to email");
+        assertThat(posted).contains("smtps://a:%20t0ken%2F@m.test?from=a%40b&to=c%40d,e%40f\n");
+        assertThat(page()).contains("Not delivered to notify and notify-2").doesNotContain("t0ken", "m.test");
     }
 
     @Test

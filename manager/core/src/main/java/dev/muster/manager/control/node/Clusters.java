@@ -10,6 +10,7 @@ import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.GetUnlockKeyResponse;
 import dev.muster.api.LastBackup;
 import dev.muster.api.Names;
+import dev.muster.api.Secret;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
@@ -20,6 +21,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.control.route.RouteSettingsCheck;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.security.trust.RootUpdate;
 import dev.muster.manager.security.trust.TrustFailure;
@@ -33,6 +35,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The cluster itself: its settings and join tokens. */
 public final class Clusters {
@@ -128,7 +131,7 @@ public final class Clusters {
                     .setSpecChangedAfter(cluster.getMeta().getVersion());
             wanted.ifPresent(next -> updated.setSpec(next.getSpec()).setRootCa(next.getRootCa()));
             setRoutes(state, updated.getSpecBuilder(), cluster.getSpec());
-            setNotify(state, updated, cluster.getSpec().getNotifySecret());
+            setNotify(state, updated, cluster.getSpec());
             setHeartbeat(state, updated, cluster.getSpec().getNotifyHeartbeatSecret());
             lock(updated, cluster, request.getRotateUnlockKey());
             if (request.getRotateWorkerToken()) {
@@ -152,18 +155,37 @@ public final class Clusters {
     }
 
     /** As with routes, a spec without the setting keeps it. It is stored only if it is on. */
-    private static void setNotify(ClusterState state, Cluster.Builder cluster, String stored) {
-        var name = cluster.getSpec().hasNotifySecret() ? cluster.getSpec().getNotifySecret() : stored;
-        if (name.isEmpty()) {
+    private static void setNotify(ClusterState state, Cluster.Builder cluster, ClusterSpec stored) {
+        var before = ClusterSettings.receivers(stored);
+        var wanted = cluster.getSpec().hasNotifySecret() ? ClusterSettings.receivers(cluster.getSpec()) : before;
+        if (wanted.size() > ClusterSettings.MAX_RECEIVERS) {
+            throw ControlFailure.invalid(
+                    "--notify: a cluster has up to " + ClusterSettings.MAX_RECEIVERS + " receivers");
+        }
+        var after = wanted.stream()
+                .map(name -> before.contains(name) ? name : receiver(state, name))
+                .distinct()
+                .toList();
+        if (after.size() > 1) {
+            ControlFailure.requireLevel(state, FeatureLevel.V0_3_0, "more than one receiver of notifications");
+        }
+        if (after.isEmpty()) {
             cluster.getSpecBuilder().clearNotifySecret();
         } else {
-            cluster.getSpecBuilder()
-                    .setNotifySecret(
-                            name.equals(stored) ? stored : urlSecret(state, name, "--notify", FeatureLevel.V0_1_0));
+            cluster.getSpecBuilder().setNotifySecret(String.join(",", after));
         }
-        if (!name.equalsIgnoreCase(stored)) {
-            NotificationQueue.switched(cluster.getNotificationsBuilder(), !name.isEmpty());
+        if (!after.equals(before)) {
+            NotificationQueue.switched(cluster.getNotificationsBuilder(), before, after);
         }
+    }
+
+    private static String receiver(ClusterState state, String name) {
+        return urlSecret(
+                state,
+                name,
+                "--notify",
+                FeatureLevel.V0_1_0,
+                secret -> Receivers.problem(secret, state.featureLevel()));
     }
 
     private static void setHeartbeat(ClusterState state, Cluster.Builder cluster, String stored) {
@@ -172,7 +194,8 @@ public final class Clusters {
         if (name.isEmpty()) {
             spec.clearNotifyHeartbeatSecret();
         } else {
-            spec.setNotifyHeartbeatSecret(urlSecret(state, name, "--notify-heartbeat", FeatureLevel.V0_3_0));
+            spec.setNotifyHeartbeatSecret(
+                    urlSecret(state, name, "--notify-heartbeat", FeatureLevel.V0_3_0, Webhooks::problem));
         }
         if (!name.equalsIgnoreCase(stored)) {
             cluster.clearHeartbeatFailure();
@@ -180,14 +203,15 @@ public final class Clusters {
     }
 
     /** An unknown name is not quoted, because it may be the URL itself. */
-    private static String urlSecret(ClusterState state, String name, String flag, int level) {
+    private static String urlSecret(
+            ClusterState state, String name, String flag, int level, Function<Secret, Optional<String>> check) {
         ControlFailure.requireLevel(state, level, flag);
         var secret = state.secretNamed(name)
                 .filter(_ -> !Names.isEarlierVersion(name))
                 .orElseThrow(() ->
                         ControlFailure.invalid(flag + ": secret not found: specify a secret that contains the URL"));
-        Webhooks.problem(secret).ifPresent(problem -> {
-            throw ControlFailure.invalid(flag + ": " + problem);
+        check.apply(secret).ifPresent(problem -> {
+            throw ControlFailure.invalid(flag + ": " + problem + " (secret " + Names.of(secret) + ")");
         });
         return Names.of(secret);
     }

@@ -1,14 +1,21 @@
 package dev.muster.manager.control.node;
 
+import dev.muster.api.Names;
 import dev.muster.api.Secret;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
+import dev.muster.manager.state.settings.ClusterSettings;
+import dev.muster.manager.text.Words;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiFunction;
 
 /**
@@ -17,12 +24,10 @@ import java.util.function.BiFunction;
  */
 public record Deliveries(Transactions transactions, Senders senders, InstantSource clock) {
 
-    private static final String TEST = "This is a test of Muster's notifications.";
-
     /**
      * The ways out of this manager.
      *
-     * @param webhook {@link Webhooks#post}
+     * @param webhook {@link Receivers#post}
      * @param state sends the cluster's state to the backup target
      */
     public record Senders(BiFunction<Secret, String, Optional<Webhooks.Failure>> webhook, Runnable state) {}
@@ -34,26 +39,55 @@ public record Deliveries(Transactions transactions, Senders senders, InstantSour
     public void testNotification() {
         var state = transactions.read();
         var spec = Lookup.cluster(state).getSpec();
-        var secret = state.secretNamed(spec.getNotifySecret())
-                .orElseThrow(() -> ControlFailure.precondition("the cluster has no receiver of notifications"));
-        var failure = senders.webhook().apply(secret, Webhooks.prefix(spec) + TEST);
-        if (failure.isPresent()) {
-            recordFailure(secret, failure.get().text());
-            throw ControlFailure.precondition(
-                    "the test message was not delivered: " + failure.get().text());
+        var sent = new LinkedHashMap<Secret, FutureTask<Optional<Webhooks.Failure>>>();
+        for (var name : ClusterSettings.receivers(spec)) {
+            var secret = state.secretNamed(name).orElseThrow();
+            var test = new FutureTask<>(
+                    () -> senders.webhook().apply(secret, Webhooks.prefix(spec) + NotificationQueue.TEST));
+            Thread.ofVirtual().name("test-notification").start(test);
+            sent.put(secret, test);
+        }
+        if (sent.isEmpty()) {
+            throw ControlFailure.precondition("the cluster has no receiver of notifications");
+        }
+        var failed = new ArrayList<String>();
+        var accepted = new ArrayList<String>();
+        sent.forEach((secret, test) -> result(test)
+                .ifPresentOrElse(
+                        failure -> {
+                            recordFailure(secret, failure.text());
+                            failed.add("to " + Names.of(secret) + ": " + failure.text());
+                        },
+                        () -> accepted.add(Names.of(secret))));
+        if (!failed.isEmpty()) {
+            throw ControlFailure.precondition("the test message was not delivered " + String.join("; nor ", failed)
+                    + (accepted.isEmpty() ? "" : ". It was delivered to " + Words.list(accepted)));
+        }
+    }
+
+    /** Each delivery has its own time limit. */
+    private static Optional<Webhooks.Failure> result(FutureTask<Optional<Webhooks.Failure>> test) {
+        try {
+            return test.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a test of notifications has failed", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw ControlFailure.unavailable("the test was interrupted");
         }
     }
 
     private void recordFailure(Secret secret, String error) {
         transactions.commit("TestNotification", (state, changes) -> {
             var cluster = Lookup.cluster(state).toBuilder();
-            if (state.secretNamed(cluster.getSpec().getNotifySecret()).equals(Optional.of(secret))) {
-                var queue = cluster.getNotificationsBuilder().setError(error);
-                if (!queue.hasFailingSince()) {
-                    queue.setFailingSince(Timestamps.of(clock.instant()));
-                }
-                if (queue.getQueueCount() == 0) {
-                    NotificationQueue.add(queue, TEST);
+            var names = ClusterSettings.receivers(cluster.getSpec());
+            var name = Names.of(secret);
+            if (names.contains(name) && state.secretNamed(name).equals(Optional.of(secret))) {
+                var queue = cluster.getNotificationsBuilder();
+                NotificationQueue.failed(queue, name, error, clock.instant());
+                // A leader of an older version retries only what is queued.
+                if (names.size() == 1 && queue.getQueueCount() == 0) {
+                    NotificationQueue.add(queue, NotificationQueue.TEST);
                 }
                 changes.update(cluster.build());
             }

@@ -11,6 +11,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -105,7 +106,11 @@ public final class PayloadVersions {
     private Payload replace(Payload stored, Payload wanted, List<Payload> earlier) {
         if (wanted.object() instanceof Secret secret) {
             var flag = ClusterSettings.urlFlag(state.cluster(), secret);
-            var problem = flag.isEmpty() ? Optional.<String>empty() : Webhooks.problem(secret);
+            var problem = switch (flag) {
+                case "" -> Optional.<String>empty();
+                case "--notify" -> Receivers.problem(secret, state.featureLevel());
+                default -> Webhooks.problem(secret);
+            };
             if (problem.isPresent()) {
                 throw ControlFailure.invalid(
                         "secret " + stored.annotations().getName() + " is in use by " + flag + ": " + problem.get());

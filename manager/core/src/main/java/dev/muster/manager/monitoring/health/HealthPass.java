@@ -215,7 +215,7 @@ final class HealthPass {
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         var found = new ArrayList<>(StorageHealth.ofCluster(state, cluster));
         NodeHealth.majority(state, cluster).ifPresent(found::add);
-        ReceiverHealth.of(cluster).ifPresent(found::add);
+        found.addAll(ReceiverHealth.of(cluster));
         ReceiverHealth.heartbeat(cluster).ifPresent(found::add);
         found.addAll(AddressHealth.all(state, now));
         found.addAll(MigrationHealth.all(state, now));

@@ -4,8 +4,11 @@ import dev.muster.api.Cluster;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.monitoring.notify.NotificationQueue;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Whether notifications and heartbeats reach their receivers. Pure. */
@@ -15,10 +18,10 @@ public final class ReceiverHealth {
 
     private ReceiverHealth() {}
 
-    /** Whether something keeps failing while there is no receiver of notifications, or that fails too. */
+    /** Whether something keeps failing while there is no receiver of notifications, or all of them fail too. */
     public static boolean hasUnreportedFailure(Health health) {
         var cluster = health.state().cluster().orElse(Cluster.getDefaultInstance());
-        if (cluster.getSpec().hasNotifySecret() && warning(cluster).isEmpty()) {
+        if (of(cluster).size() < ClusterSettings.receivers(cluster.getSpec()).size()) {
             return false;
         }
         var limit = health.now().minus(LASTING);
@@ -40,27 +43,38 @@ public final class ReceiverHealth {
                 .build());
     }
 
-    /** Empty unless the last delivery has failed. */
+    /** Empty unless the last delivery to some receiver has failed. */
     public static Optional<String> warning(Cluster cluster) {
-        var queue = cluster.getNotifications();
-        return queue.getError().isEmpty()
-                ? Optional.empty()
-                : Optional.of("notifications are not delivered to the URL in secret "
-                        + cluster.getSpec().getNotifySecret() + ": " + queue.getError() + " (" + queue.getQueueCount()
-                        + " waiting)");
+        return ClusterSettings.receivers(cluster.getSpec()).stream()
+                .flatMap(name -> warning(cluster, name).stream())
+                .reduce((first, next) -> first + "; " + next);
     }
 
-    static Optional<HealthProblem> of(Cluster cluster) {
-        return warning(cluster)
-                .map(warning -> Problems.of(
-                                Topic.NOTIFICATIONS,
-                                cluster.getId(),
-                                Mark.WARN,
-                                cluster.getNotifications().getFailingSince(),
-                                "The receiver of notifications",
-                                "fails")
-                        .setWhy(Words.sentence(warning))
-                        .setFix("Check the receiver, or put another URL into the secret.")
-                        .build());
+    private static Optional<String> warning(Cluster cluster, String name) {
+        var queue = cluster.getNotifications();
+        var error = NotificationQueue.progress(queue, name).getError();
+        return error.isEmpty()
+                ? Optional.empty()
+                : Optional.of("notifications are not delivered to the URL in secret " + name + ": " + error + " ("
+                        + NotificationQueue.waiting(queue, name).size() + " waiting)");
+    }
+
+    /** One for each receiver whose last delivery has failed. */
+    public static List<HealthProblem> of(Cluster cluster) {
+        var names = ClusterSettings.receivers(cluster.getSpec());
+        return names.stream()
+                .flatMap(name -> warning(cluster, name).stream()
+                        .map(warning -> Problems.of(
+                                        Topic.NOTIFICATIONS,
+                                        names.size() == 1 ? cluster.getId() : name,
+                                        Mark.WARN,
+                                        NotificationQueue.progress(cluster.getNotifications(), name)
+                                                .getFailingSince(),
+                                        names.size() == 1 ? "The receiver of notifications" : "The receiver " + name,
+                                        "fails")
+                                .setWhy(Words.sentence(warning))
+                                .setFix("Check the receiver, or put another URL into the secret.")
+                                .build()))
+                .toList();
     }
 }

@@ -1,31 +1,38 @@
 package dev.muster.manager.monitoring.loop;
 
+import static java.lang.System.Logger.Level.WARNING;
+
 import dev.muster.api.Cluster;
 import dev.muster.api.Notifications;
 import dev.muster.api.Secret;
-import dev.muster.api.Timestamps;
 import dev.muster.host.Backoff;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
+import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Queues the messages that are due and delivers them in order, during one term. A message leaves the queue after the
- * receiver has taken it, so it comes twice if the answer is lost or the leader changes in between. While the queue cannot
- * be stored, as on a full disk, it is kept in memory: that is when messages matter most. Planning and runs take turns.
+ * Queues the messages that are due and delivers them in order, during one term. Each receiver has its own runs, so none
+ * waits for another. It gets past a message after it has taken it, so that comes twice if the answer is lost or the leader
+ * changes in between. While the queue cannot be stored, as on a full disk, it is kept in memory: that is when messages
+ * matter most. This object's lock guards all fields, and is never held during a write or a delivery.
  */
 public final class Notifier implements LeaderJob {
     private static final System.Logger LOG = System.getLogger(Notifier.class.getName());
@@ -37,9 +44,12 @@ public final class Notifier implements LeaderJob {
     private static final int MAX_REQUEST_CHARS = 1500;
 
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
-    private static final Lane QUEUE = new Lane("queue", 1);
+    private static final Lane SAVE = new Lane("save", 1);
 
-    /** A boundary: {@link Webhooks#post}. */
+    /** With room for the last runs of receivers that were just replaced. */
+    private static final Lane SEND = new Lane("send", 2 * ClusterSettings.MAX_RECEIVERS);
+
+    /** A boundary: {@link Receivers#post}. */
     public interface Webhook {
         Optional<Webhooks.Failure> post(Secret secret, String text);
     }
@@ -56,18 +66,12 @@ public final class Notifier implements LeaderJob {
 
     private Notifications.Builder queue = stored.toBuilder();
 
-    /** The messages before this number are sent one by one, since the receiver has refused them together. */
-    private long singlyUntil;
-
-    /** The dropped messages before this number have been mentioned, so that a notice alone is sent only once. */
-    private long noticedUntil;
+    private final Map<String, Sender> senders = new LinkedHashMap<>();
+    private String prefix = "";
+    private boolean saving;
 
     /** Each write would wait for its time limit, and hold up the message that says why. */
     private boolean logHangs;
-
-    private String secretId = "";
-    private Duration retryPause = Duration.ZERO;
-    private List<Work> work = List.of();
 
     public Notifier(ClusterStates states, Proposer proposer, HealthCache health, Webhook webhook, InstantSource clock) {
         this.states = states;
@@ -83,100 +87,169 @@ public final class Notifier implements LeaderJob {
     }
 
     @Override
-    public List<Work> plan(ClusterState state, Instant now, Runs runs) {
-        if (work.stream().noneMatch(one -> runs.isRunning(one.key()))) {
-            work = queueMessages(state, now);
-        }
-        return work;
-    }
-
-    private List<Work> queueMessages(ClusterState state, Instant now) {
-        var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
-        if (cluster.getSpec().getNotifySecret().isEmpty()
-                || !cluster.getNotifications().equals(stored)) {
-            stored = cluster.getNotifications();
-            queue = stored.toBuilder();
-        }
-        if (cluster.getSpec().getNotifySecret().isEmpty()) {
+    public synchronized List<Work> plan(ClusterState state, Instant now, Runs runs) {
+        refresh();
+        if (senders.isEmpty()) {
             return List.of();
         }
         var current = health.of(state);
         plan.queue(current, queue);
         logHangs = current.problems().stream().anyMatch(NodeHealth::isHungLog);
-        var secret = state.secretNamed(cluster.getSpec().getNotifySecret()).orElse(Secret.getDefaultInstance());
-        if (queue.getQueueCount() == 0 || !secret.getId().equals(secretId)) {
-            secretId = secret.getId();
-            retryPause = Duration.ZERO;
-        }
-        boolean unsent = queue.getQueueCount() > 0 || queue.getFirst() > Math.max(queue.getDelivered(), noticedUntil);
-        var pause = retryPause.isZero() ? MIN_PAUSE : retryPause;
-        return List.of(
-                new Work("send", QUEUE, unsent ? Instant.EPOCH : Instant.MAX, pause, () -> {
-                    save();
-                    send(Webhooks.prefix(cluster.getSpec()), secret);
-                    save();
-                }),
-                new Work("save", QUEUE, queue.build().equals(stored) ? Instant.MAX : now, MIN_PAUSE, this::save));
+        var work = new ArrayList<Work>();
+        senders.values().forEach(sender -> work.add(sender.work(states.current())));
+        work.add(new Work("save", SAVE, queue.build().equals(stored) ? Instant.MAX : now, MIN_PAUSE, this::save));
+        return work;
     }
 
-    private void send(String prefix, Secret secret) {
-        var text = new StringJoiner("\n");
-        if (queue.getFirst() > queue.getDelivered()) {
-            text.add(prefix + "Earlier messages were dropped: " + (queue.getFirst() - queue.getDelivered()));
-            noticedUntil = queue.getFirst();
+    /** A user's change of the setting or failed test changes the queue too, and wins. Only deliveries are kept. */
+    private synchronized void refresh() {
+        if (saving) {
+            return;
         }
-        int count = 0;
-        for (var message : queue.getQueueList()) {
-            if (count > 0
-                    && (queue.getFirst() < singlyUntil
-                            || text.length() + prefix.length() + message.length() >= MAX_REQUEST_CHARS)) {
-                break;
+        var cluster = states.current().cluster().orElse(Cluster.getDefaultInstance());
+        var names = ClusterSettings.receivers(cluster.getSpec());
+        prefix = Webhooks.prefix(cluster.getSpec());
+        senders.keySet().retainAll(names);
+        if (names.isEmpty() || !cluster.getNotifications().equals(stored)) {
+            var before = queue;
+            // A number that was never stored may now belong to another message.
+            long same = NotificationQueue.end(stored);
+            stored = cluster.getNotifications();
+            queue = stored.toBuilder();
+            for (var sender : senders.values()) {
+                var progress = NotificationQueue.progress(before, sender.name);
+                NotificationQueue.advance(
+                        queue,
+                        sender.name,
+                        Math.min(progress.getNext(), same),
+                        Math.min(progress.getDelivered(), same));
+                sender.sendsUntil = Math.min(sender.sendsUntil, same);
             }
-            text.add(prefix + message);
-            count++;
         }
-        var failure = webhook.post(secret, text.toString());
-        if (failure.isEmpty()) {
-            retryPause = Duration.ZERO;
-            NotificationQueue.delivered(queue, queue.getFirst() + count);
-        } else if (!Thread.currentThread().isInterrupted()) {
-            failed(failure.get(), count);
-        }
+        names.forEach(name -> senders.computeIfAbsent(name, Sender::new));
     }
 
-    private void failed(Webhooks.Failure failure, int messages) {
-        if (!queue.getError().equals(failure.text())) {
-            LOG.log(System.Logger.Level.WARNING, "cannot deliver notifications: {0}", failure.text());
-            queue.setError(failure.text())
-                    .setFailingSince(
-                            queue.hasFailingSince() ? queue.getFailingSince() : Timestamps.of(clock.instant()));
-        }
-        retryPause = failure.refusesText() ? Duration.ZERO : RETRIES.next(retryPause);
-        if (failure.refusesText() && messages > 1) {
-            singlyUntil = queue.getFirst() + messages;
-        } else if (failure.refusesText() && messages == 1) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "dropped a notification that the receiver refused: {0}",
-                    queue.getQueue(0));
-            NotificationQueue.dropBefore(queue, queue.getFirst() + 1);
-        }
-    }
-
-    /** A user's change of the setting changes the queue too, and wins. */
     private void save() {
-        var cluster = states.current().cluster().orElseThrow();
-        var next = queue.build();
-        if (!logHangs
-                && !next.equals(stored)
-                && cluster.getNotifications().equals(stored)
-                && proposer.propose(new ChangeSetBuilder(clock.instant(), name())
-                                .update(cluster.toBuilder()
-                                        .setNotifications(next)
-                                        .build())
-                                .build())
-                        instanceof ProposalResult.Accepted) {
-            stored = next;
+        Cluster next;
+        synchronized (this) {
+            refresh();
+            var cluster = states.current().cluster().orElseThrow();
+            if (saving
+                    || logHangs
+                    || queue.build().equals(stored)
+                    || !cluster.getNotifications().equals(stored)) {
+                return;
+            }
+            next = cluster.toBuilder().setNotifications(queue).build();
+            saving = true;
+        }
+        boolean accepted = false;
+        try {
+            var change = new ChangeSetBuilder(clock.instant(), name()).update(next);
+            accepted = proposer.propose(change.build()) instanceof ProposalResult.Accepted;
+        } finally {
+            synchronized (this) {
+                stored = accepted ? next.getNotifications() : stored;
+                saving = false;
+            }
+        }
+    }
+
+    /** The deliveries to one receiver. */
+    private final class Sender {
+        private final String name;
+        private String secretId = "";
+        private Duration retryPause = Duration.ZERO;
+
+        /** The messages before this number are sent one by one, since the receiver has refused them together. */
+        private long singlyUntil;
+
+        /** The number after the last message of the delivery that is under way, and how many messages that has. */
+        private long sendsUntil;
+
+        private int count;
+
+        Sender(String name) {
+            this.name = name;
+        }
+
+        Work work(ClusterState state) {
+            var secret = state.secretNamed(name).orElse(Secret.getDefaultInstance());
+            if (!isDue() || !secret.getId().equals(secretId)) {
+                secretId = secret.getId();
+                retryPause = Duration.ZERO;
+            }
+            var pause = retryPause.isZero() ? MIN_PAUSE : retryPause;
+            return new Work("send to " + name, SEND, isDue() ? Instant.EPOCH : Instant.MAX, pause, () -> {
+                save();
+                begin().ifPresent(text -> end(webhook.post(secret, text)));
+                save();
+            });
+        }
+
+        private boolean isDue() {
+            var progress = NotificationQueue.progress(queue, name);
+            return progress.getDelivered() < NotificationQueue.end(queue)
+                    || !progress.getError().isEmpty();
+        }
+
+        /** A receiver that has only failed a test gets that again. */
+        private Optional<String> begin() {
+            synchronized (Notifier.this) {
+                if (!equals(senders.get(name)) || !isDue()) {
+                    return Optional.empty();
+                }
+                var progress = NotificationQueue.progress(queue, name);
+                long dropped = progress.getNext() - progress.getDelivered();
+                var text = new StringJoiner("\n");
+                if (dropped > 0) {
+                    text.add(prefix + "Earlier messages were dropped: " + dropped);
+                }
+                count = 0;
+                for (var message : NotificationQueue.waiting(queue, name)) {
+                    if (count > 0
+                            && (progress.getNext() < singlyUntil
+                                    || text.length() + prefix.length() + message.length() >= MAX_REQUEST_CHARS)) {
+                        break;
+                    }
+                    text.add(prefix + message);
+                    count++;
+                }
+                sendsUntil = progress.getNext() + count;
+                return Optional.of(text.length() == 0 ? prefix + NotificationQueue.TEST : text.toString());
+            }
+        }
+
+        private void end(Optional<Webhooks.Failure> failure) {
+            synchronized (Notifier.this) {
+                refresh();
+                if (!equals(senders.get(name))) {
+                    return;
+                }
+                if (failure.isEmpty()) {
+                    retryPause = Duration.ZERO;
+                    NotificationQueue.delivered(queue, name, sendsUntil);
+                } else if (!Thread.currentThread().isInterrupted()) {
+                    failed(failure.get());
+                }
+            }
+        }
+
+        private void failed(Webhooks.Failure failure) {
+            var progress = NotificationQueue.progress(queue, name);
+            if (!progress.getError().equals(failure.text())) {
+                LOG.log(WARNING, "cannot deliver notifications to {0}: {1}", name, failure.text());
+                NotificationQueue.failed(queue, name, failure.text(), clock.instant());
+            }
+            boolean refused = failure.refusesText() && count > 0;
+            retryPause = refused ? Duration.ZERO : RETRIES.next(retryPause);
+            if (refused && count > 1) {
+                singlyUntil = sendsUntil;
+            } else if (refused && progress.getNext() < sendsUntil) {
+                var message = NotificationQueue.waiting(queue, name).getFirst();
+                LOG.log(WARNING, "dropped a notification that {0} refused: {1}", name, message);
+                NotificationQueue.advance(queue, name, sendsUntil, 0);
+            }
         }
     }
 }

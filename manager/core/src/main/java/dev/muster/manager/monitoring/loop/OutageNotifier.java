@@ -5,6 +5,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.ShownText;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,15 +13,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the receiver of notifications that this manager has no leader, which no leader can do. The usual remedies restart
- * the manager, so a local file says that an end has to be reported. Every manager runs one, on its own thread.
+ * Tells the receivers of notifications that this manager has no leader, which no leader can do. The usual remedies restart
+ * the manager, so a local file says that an end has to be reported. Every manager runs one. Each receiver is checked on
+ * a thread of its own, so that none waits for another.
  */
 public final class OutageNotifier implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(OutageNotifier.class.getName());
@@ -35,33 +41,31 @@ public final class OutageNotifier implements AutoCloseable {
     public record Outage(Instant since, String cause) {}
 
     /** Where the messages go, and how they name this manager. */
-    private record Receiver(Optional<Secret> secret, String prefix, String subject) {}
+    private record Setting(List<Secret> secrets, String prefix, String subject) {}
 
     private final String nodeId;
     private final Supplier<ClusterState> newestState;
     private final Notifier.Webhook webhook;
-    private final Path reported;
+    private final List<Slot> slots = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private @Nullable Receiver receiver;
-    private @Nullable Instant reportedAt;
-    private boolean endIsDue;
-    private Instant failedAt = Instant.EPOCH;
-    private String error = "";
+    private @Nullable Setting setting;
+    private Optional<Instant> readIn = Optional.empty();
 
     /** @param newestState needs no leader; is asked once in an outage, as it may be slow */
     public OutageNotifier(String nodeId, Supplier<ClusterState> newestState, Notifier.Webhook webhook, Path directory) {
         this.nodeId = nodeId;
         this.newestState = newestState;
         this.webhook = webhook;
-        this.reported = directory.resolve("outage-reported");
-        this.endIsDue = Files.exists(reported);
+        for (int index = 0; index < ClusterSettings.MAX_RECEIVERS; index++) {
+            slots.add(new Slot(index, directory.resolve("outage-reported" + (index == 0 ? "" : "-" + index))));
+        }
     }
 
     public void start(Supplier<Optional<Outage>> outage, InstantSource clock) {
         Thread.ofVirtual().name("outage-notifier").start(() -> {
             try {
                 while (!closed.await(CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS)) {
-                    check(outage.get(), clock.instant());
+                    check(outage.get(), clock.instant(), Thread::startVirtualThread);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -69,34 +73,17 @@ public final class OutageNotifier implements AutoCloseable {
         });
     }
 
-    void check(Optional<Outage> outage, Instant now) {
-        if (outage.isEmpty()) {
-            if (!endIsDue || send("Resolved: ", " has a leader again", now)) {
-                reportedAt = null;
-                receiver = null;
-                setEndDue(false);
+    void check(Optional<Outage> outage, Instant now, Executor threads) {
+        for (var slot : slots) {
+            if (slot.busy.compareAndSet(false, true)) {
+                threads.execute(() -> {
+                    try {
+                        slot.check(outage, now);
+                    } finally {
+                        slot.busy.set(false);
+                    }
+                });
             }
-        } else if (!now.isBefore(outage.get().since().plus(DELAY))
-                && (reportedAt == null || NotifyPlan.isReminderDue(reportedAt, now))
-                && send(reportedAt == null ? "" : "Still failing: ", text(outage.get()), now)) {
-            reportedAt = now;
-            setEndDue(true);
-        }
-    }
-
-    private void setEndDue(boolean due) {
-        if (due == endIsDue) {
-            return;
-        }
-        endIsDue = due;
-        try {
-            if (due) {
-                Files.writeString(reported, "");
-            } else {
-                Files.deleteIfExists(reported);
-            }
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "cannot update {0}: {1}", reported, e.toString());
         }
     }
 
@@ -108,46 +95,105 @@ public final class OutageNotifier implements AutoCloseable {
                 + " Run muster status on each manager.";
     }
 
-    /** False if it has to be tried again. */
-    private boolean send(String before, String after, Instant now) {
-        if (Duration.between(failedAt, now).abs().compareTo(RETRY) < 0) {
-            return false;
-        }
-        String failure;
-        try {
-            var to = receiver == null ? receiver(newestState.get()) : receiver;
-            receiver = to;
-            var text = to.prefix() + ShownText.line(before + to.subject() + after);
-            failure = to.secret()
-                    .flatMap(secret -> webhook.post(secret, text))
-                    .map(Webhooks.Failure::text)
+    private synchronized Setting setting(Optional<Outage> outage) {
+        if (setting == null || !outage.map(Outage::since).equals(readIn)) {
+            var state = newestState.get();
+            var spec = state.cluster().orElse(Cluster.getDefaultInstance()).getSpec();
+            var name = state.node(nodeId)
+                    .map(node -> node.getDescription().getHostname())
                     .orElse("");
-        } catch (RuntimeException e) {
-            failure = String.valueOf(e.getMessage());
+            var secrets = ClusterSettings.receivers(spec).stream()
+                    .flatMap(receiver -> state.secretNamed(receiver).stream())
+                    .toList();
+            setting = new Setting(secrets, Webhooks.prefix(spec), "Manager " + (name.isEmpty() ? nodeId : name));
+            readIn = outage.map(Outage::since);
         }
-        if (!failure.isEmpty()) {
-            failedAt = now;
-            if (!failure.equals(error)) {
-                LOG.log(System.Logger.Level.WARNING, "cannot deliver a notification about the leader: {0}", failure);
-            }
-        }
-        error = failure;
-        return failure.isEmpty();
-    }
-
-    private Receiver receiver(ClusterState state) {
-        var spec = state.cluster().orElse(Cluster.getDefaultInstance()).getSpec();
-        var name = state.node(nodeId)
-                .map(node -> node.getDescription().getHostname())
-                .orElse("");
-        return new Receiver(
-                state.secretNamed(spec.getNotifySecret()),
-                Webhooks.prefix(spec),
-                "Manager " + (name.isEmpty() ? nodeId : name));
+        return setting;
     }
 
     @Override
     public void close() {
         closed.countDown();
+    }
+
+    /** What the receiver at one place in the setting has been told. One check at a time. */
+    private final class Slot {
+        private final int index;
+        private final Path reported;
+        private final AtomicBoolean busy = new AtomicBoolean();
+        private @Nullable Setting to;
+        private @Nullable Instant reportedAt;
+        private boolean endIsDue;
+        private Instant failedAt = Instant.EPOCH;
+        private String error = "";
+
+        Slot(int index, Path reported) {
+            this.index = index;
+            this.reported = reported;
+            this.endIsDue = Files.exists(reported);
+        }
+
+        void check(Optional<Outage> outage, Instant now) {
+            if (outage.isEmpty()) {
+                if (!endIsDue || send(outage, "Resolved: ", now)) {
+                    reportedAt = null;
+                    to = null;
+                    setEndDue(false);
+                }
+            } else if (!now.isBefore(outage.get().since().plus(DELAY))
+                    && (reportedAt == null || NotifyPlan.isReminderDue(reportedAt, now))
+                    && send(outage, reportedAt == null ? "" : "Still failing: ", now)) {
+                reportedAt = now;
+                setEndDue(to != null && index < to.secrets().size());
+            }
+        }
+
+        private void setEndDue(boolean due) {
+            if (due == endIsDue) {
+                return;
+            }
+            endIsDue = due;
+            try {
+                if (due) {
+                    Files.writeString(reported, "");
+                } else {
+                    Files.deleteIfExists(reported);
+                }
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "cannot update {0}: {1}", reported, e.toString());
+            }
+        }
+
+        /** False if it has to be tried again. */
+        private boolean send(Optional<Outage> outage, String before, Instant now) {
+            if (Duration.between(failedAt, now).abs().compareTo(RETRY) < 0) {
+                return false;
+            }
+            String failure = "";
+            try {
+                var known = to == null ? setting(outage) : to;
+                to = known;
+                if (index < known.secrets().size()) {
+                    var secret = known.secrets().get(index);
+                    var after = outage.map(OutageNotifier::text).orElse(" has a leader again");
+                    failure = webhook.post(secret, known.prefix() + ShownText.line(before + known.subject() + after))
+                            .map(why -> secret.getSpec().getAnnotations().getName() + ": " + why.text())
+                            .orElse("");
+                }
+            } catch (RuntimeException e) {
+                failure = String.valueOf(e.getMessage());
+            }
+            if (!failure.isEmpty()) {
+                failedAt = now;
+                if (!failure.equals(error)) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "cannot deliver a notification about the leader: {0}",
+                            failure);
+                }
+            }
+            error = failure;
+            return failure.isEmpty();
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
@@ -32,7 +33,7 @@ public final class ClusterMetrics {
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         if (cluster.getSpec().hasNotifySecret()) {
             to.gauge("muster_notification_failed", "1 if the last attempt to deliver notifications has failed")
-                    .add(cluster.getNotifications().getError().isEmpty() ? 0 : 1);
+                    .add(ReceiverHealth.of(cluster).isEmpty() ? 0 : 1);
         }
         var volumes = to.gauge("muster_cluster_volumes", "Cluster volumes", "state");
         state.clusterVolumes()

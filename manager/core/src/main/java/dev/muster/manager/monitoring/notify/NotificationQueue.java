@@ -1,12 +1,23 @@
 package dev.muster.manager.monitoring.notify;
 
 import dev.muster.api.Notifications;
+import dev.muster.api.NotificationsOrBuilder;
+import dev.muster.api.ReceiverProgress;
 import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The replicated queue of messages. Each method changes only its argument. */
+/**
+ * The replicated queue of messages. A message stays until each receiver has got past it. The progress of a single receiver
+ * is stored as before there were several, so that older managers can read it. Each method changes only its argument.
+ */
 public final class NotificationQueue {
+    public static final String TEST = "This is a test of Muster's notifications.";
+
     private static final int MAX_MESSAGES = 200;
     private static final int MAX_LENGTH = 1000;
 
@@ -33,26 +44,111 @@ public final class NotificationQueue {
         return fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…";
     }
 
-    /** Records that all messages before this number have been dealt with. */
-    public static void delivered(Notifications.Builder queue, long end) {
-        dropBefore(queue, end);
-        queue.setDelivered(Math.max(queue.getDelivered(), end)).clearError().clearFailingSince();
+    public static ReceiverProgress progress(NotificationsOrBuilder queue, String receiver) {
+        var single =
+                ReceiverProgress.newBuilder().setDelivered(queue.getDelivered()).setError(queue.getError());
+        if (queue.hasFailingSince()) {
+            single.setFailingSince(queue.getFailingSince());
+        }
+        var progress = queue.getReceiversOrDefault(receiver, single.build());
+        return progress.toBuilder()
+                .setNext(Math.max(progress.getNext(), queue.getFirst()))
+                .build();
     }
 
-    /** After a change of the setting. Numbers go on, because a delivery may be under way. */
-    public static void switched(Notifications.Builder queue, boolean on) {
-        if (on) {
-            add(queue, "Muster will send its notifications here.");
+    /** The messages that the receiver has yet to get. */
+    public static List<String> waiting(NotificationsOrBuilder queue, String receiver) {
+        return queue.getQueueList().stream()
+                .skip(progress(queue, receiver).getNext() - queue.getFirst())
+                .toList();
+    }
+
+    /** Moves a receiver on to {@code next}, if it is not there yet. It has missed the messages from {@code delivered}. */
+    public static void advance(Notifications.Builder queue, String receiver, long next, long delivered) {
+        var progress = progress(queue, receiver).toBuilder();
+        progress.setNext(Math.max(progress.getNext(), next)).setDelivered(Math.max(progress.getDelivered(), delivered));
+        put(queue, receiver, progress.build());
+    }
+
+    /** Records that the receiver has dealt with all messages before this number. */
+    public static void delivered(Notifications.Builder queue, String receiver, long end) {
+        advance(queue, receiver, end, end);
+        put(
+                queue,
+                receiver,
+                progress(queue, receiver).toBuilder()
+                        .clearError()
+                        .clearFailingSince()
+                        .build());
+    }
+
+    public static void failed(Notifications.Builder queue, String receiver, String error, Instant now) {
+        var progress = progress(queue, receiver).toBuilder().setError(error);
+        if (!progress.hasFailingSince()) {
+            progress.setFailingSince(Timestamps.of(now));
+        }
+        put(queue, receiver, progress.build());
+    }
+
+    private static void put(Notifications.Builder queue, String receiver, ReceiverProgress progress) {
+        if (queue.getReceiversCount() == 0) {
+            queue.setDelivered(progress.getDelivered())
+                    .setError(progress.getError())
+                    .clearFailingSince();
+            if (progress.hasFailingSince()) {
+                queue.setFailingSince(progress.getFailingSince());
+            }
         } else {
-            delivered(queue.clearOpen(), end(queue));
+            queue.putReceivers(receiver, progress);
+        }
+        dropBefore(
+                queue,
+                queue.getReceiversMap().values().stream()
+                        .mapToLong(ReceiverProgress::getNext)
+                        .min()
+                        .orElse(progress.getNext()));
+    }
+
+    /**
+     * After a change of the setting. A new receiver gets the messages that no other has got. Numbers go on, because a
+     * delivery may be under way.
+     */
+    public static void switched(Notifications.Builder queue, List<String> before, List<String> after) {
+        var old = queue.build();
+        var start = before.stream()
+                .map(name -> progress(old, name))
+                .max(Comparator.comparingLong(ReceiverProgress::getNext))
+                .orElseGet(() -> progress(old, ""))
+                .toBuilder()
+                .clearError()
+                .clearFailingSince()
+                .build();
+        Function<String, ReceiverProgress> kept = name -> before.contains(name) ? progress(old, name) : start;
+        queue.clearReceivers().clearDelivered().clearError().clearFailingSince();
+        if (after.isEmpty()) {
+            delivered(queue.clearOpen(), "", end(queue));
+            return;
+        }
+        if (after.size() > 1) {
+            after.forEach(name -> queue.putReceivers(name, kept.apply(name)));
+        }
+        put(queue, after.getFirst(), kept.apply(after.getFirst()));
+        if (!before.containsAll(after)) {
+            add(
+                    queue,
+                    after.size() == 1
+                            ? "Muster will send its notifications here."
+                            : "Muster will send its notifications to these receivers: " + String.join(", ", after)
+                                    + ".");
         }
     }
 
-    private static long end(Notifications.Builder queue) {
+    /** The number of the next message that is added. */
+    public static long end(NotificationsOrBuilder queue) {
         return queue.getFirst() + queue.getQueueCount();
     }
 
-    public static void dropBefore(Notifications.Builder queue, long number) {
+    private static void dropBefore(Notifications.Builder queue, long number) {
         if (number > queue.getFirst()) {
             var kept = queue.getQueueList().stream()
                     .skip(number - queue.getFirst())

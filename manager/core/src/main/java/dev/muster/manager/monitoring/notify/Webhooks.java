@@ -101,7 +101,7 @@ public record Webhooks(Outbound outbound, Duration timeout) {
         }
     }
 
-    private static Optional<Failure> failure(String text) {
+    static Optional<Failure> failure(String text) {
         return Optional.of(new Failure(text, false));
     }
 

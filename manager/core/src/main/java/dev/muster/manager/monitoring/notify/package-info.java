@@ -1,6 +1,6 @@
 /**
- * The replicated queue of notifications, and the webhook of {@code swarm update --notify} that receives them. May
- * depend on {@code state}.
+ * The replicated queue of notifications, and the webhooks and mail servers of {@code swarm update --notify} that
+ * receive them. May depend on {@code state}.
  */
 @NullMarked
 package dev.muster.manager.monitoring.notify;

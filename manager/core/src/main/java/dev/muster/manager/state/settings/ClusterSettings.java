@@ -5,6 +5,7 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Secret;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The settings in the cluster's spec, with swarm's defaults for those that are not set. Pure. */
@@ -17,6 +18,7 @@ public final class ClusterSettings {
     public static final Duration MIN_CERTIFICATE_LIFETIME = Duration.ofHours(1);
     public static final int DATA_PATH_PORT = 4789;
     public static final int SUBNET_SIZE = 24;
+    public static final int MAX_RECEIVERS = 8;
 
     /** Log entries between two snapshots. */
     public static final long SNAPSHOT_INTERVAL = 10_000;
@@ -60,10 +62,18 @@ public final class ClusterSettings {
     public static String urlFlag(Optional<Cluster> cluster, Secret secret) {
         var name = secret.getSpec().getAnnotations().getName();
         var spec = cluster.orElse(Cluster.getDefaultInstance()).getSpec();
-        if (spec.getNotifySecret().equalsIgnoreCase(name)) {
-            return "--notify";
+        // The heartbeat comes first, since it accepts fewer URLs.
+        if (spec.getNotifyHeartbeatSecret().equalsIgnoreCase(name)) {
+            return "--notify-heartbeat";
         }
-        return spec.getNotifyHeartbeatSecret().equalsIgnoreCase(name) ? "--notify-heartbeat" : "";
+        return receivers(spec).stream().anyMatch(name::equalsIgnoreCase) ? "--notify" : "";
+    }
+
+    /** The names of the secrets with the receivers of notifications. */
+    public static List<String> receivers(ClusterSpec spec) {
+        return spec.getNotifySecret().isEmpty()
+                ? List.of()
+                : List.of(spec.getNotifySecret().split(",", -1));
     }
 
     public static int electionTick(ClusterSpec spec) {

@@ -52,7 +52,7 @@ class OutageNotifierTest {
         texts.clear();
         for (int second = 0; second < seconds; second++) {
             fixture.now = fixture.now.plusSeconds(1);
-            notifier.check(during, fixture.now);
+            notifier.check(during, fixture.now, Runnable::run);
         }
         return texts;
     }
@@ -83,6 +83,25 @@ class OutageNotifierTest {
         assertThat(messages(Optional.empty(), 5)).containsExactly("Resolved: Manager m1 has a leader again");
         restart();
         assertThat(messages(Optional.empty(), 5)).isEmpty();
+    }
+
+    @Test
+    void aReceiverThatHangsHoldsUpNoOther() {
+        fixture.secret("mail");
+        var cluster = fixture.state().cluster().orElseThrow().toBuilder();
+        cluster.getSpecBuilder().setNotifySecret("slack,mail");
+        fixture.change(changes -> changes.update(cluster.build()));
+        var checks = new ArrayList<Runnable>();
+        notifier.check(outage, fixture.now.plusSeconds(60), checks::add);
+        var hanging = checks.removeFirst();
+        checks.forEach(Runnable::run);
+        assertThat(texts).singleElement().asString().contains("has no majority");
+        assertThat(messages(Optional.empty(), 60)).containsExactly("Resolved: Manager m1 has a leader again");
+
+        hanging.run();
+        assertThat(texts).hasSize(2).last().asString().contains("has no majority");
+        assertThat(messages(Optional.empty(), 60)).containsExactly("Resolved: Manager m1 has a leader again");
+        assertThat(reads).isOne();
     }
 
     @Test

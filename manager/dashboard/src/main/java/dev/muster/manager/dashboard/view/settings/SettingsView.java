@@ -38,8 +38,7 @@ public record SettingsView(
         Group certificates,
         Group routes,
         TargetView target,
-        Group notifications,
-        boolean notifies,
+        ReceiversView notifications,
         Group heartbeat,
         TrustView trust,
         Status following,
@@ -63,7 +62,7 @@ public record SettingsView(
         var problems = model.problems(Topic.SENT_STATE, Topic.PRUNING, Topic.NOTIFICATIONS, Topic.HEARTBEAT);
         var issued = CertificatesView.of(model, acme);
         var target = TargetView.of(model, cluster);
-        var notifications = notifications(model, cluster);
+        var notifications = ReceiversView.of(model, cluster);
         var heartbeat = heartbeat(model, cluster);
         var trust = TrustView.of(model);
         var followed = FollowedStacks.all(model.state()).stream()
@@ -94,7 +93,6 @@ public record SettingsView(
                 routes,
                 target,
                 notifications,
-                !spec.getNotifySecret().isEmpty(),
                 heartbeat,
                 trust,
                 following,
@@ -151,25 +149,6 @@ public record SettingsView(
                 + (routes.getDashboard().isEmpty() ? "" : " · dashboard at " + routes.getDashboard());
         var mark = serving == 0 && !model.routes().isEmpty() ? Mark.BAD : Mark.NEUTRAL;
         return group(model, new Status(mark, text), new Facts(), SpecForms.routes(spec));
-    }
-
-    private static Group notifications(PageModel model, Cluster cluster) {
-        var secret = cluster.getSpec().getNotifySecret();
-        var queue = cluster.getNotifications();
-        var facts = new Facts();
-        var status = new Status(Mark.OFF, "No receiver: nobody is told about problems");
-        if (!queue.getError().isEmpty()) {
-            status = new Status(Mark.WARN, "Not delivered: " + queue.getError());
-            facts.add("Last failure", queue.getError())
-                    .add("Failing since", model.age(queue.getFailingSince()).clock() + " UTC")
-                    .add("Waiting", Words.count(queue.getQueueCount(), "message", "messages"));
-        } else if (!secret.isEmpty()) {
-            status = queue.getQueueCount() > 0
-                    ? new Status(
-                            Mark.RUN, Words.count(queue.getQueueCount(), "message is", "messages are") + " being sent")
-                    : new Status(Mark.OK, "Sent to the URL in the secret " + secret);
-        }
-        return group(model, status, facts, SpecForms.notifications(cluster.getSpec()), secret);
     }
 
     private static Group heartbeat(PageModel model, Cluster cluster) {

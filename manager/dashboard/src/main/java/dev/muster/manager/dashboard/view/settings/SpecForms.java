@@ -118,20 +118,18 @@ public final class SpecForms {
                                 "Subnets of an HTTP load balancer, one per line")));
     }
 
-    public static SettingsForm notifications(ClusterSpec spec) {
-        return url("notifications", "Webhook URL", "notify", spec.getNotifySecret());
+    /** No page has these fields: the buttons that add and remove a receiver change them. */
+    public static SettingsForm receivers(ClusterSpec spec) {
+        return new SettingsForm("receivers", List.of(flag("notify", "Receivers", LINE, spec.getNotifySecret(), "")));
     }
 
     public static SettingsForm heartbeat(ClusterSpec spec) {
-        return url("heartbeat-url", "Heartbeat URL", "notify-heartbeat", spec.getNotifyHeartbeatSecret());
-    }
-
-    private static SettingsForm url(String action, String label, String flag, String secret) {
+        var secret = spec.getNotifyHeartbeatSecret();
         return new SettingsForm(
-                action,
+                "heartbeat-url",
                 List.of(
-                        content("url", label, PASSWORD, secret, "https://…"),
-                        flag(flag, "Secret for the URL", LINE, secret, "A new or existing secret")));
+                        content("url", "Heartbeat URL", PASSWORD, secret, "https://…"),
+                        flag("notify-heartbeat", "Secret for the URL", LINE, secret, "A new or existing secret")));
     }
 
     public static SettingsForm general(ClusterSpec spec) {
