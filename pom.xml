@@ -38,6 +38,7 @@
         <!-- Libraries. -->
         <jte.version>3.2.5</jte.version>
         <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+        <zxing.version>3.5.4</zxing.version>
         <acme4j.version>4.0.0</acme4j.version>
         <!-- Coverage-guided fuzzing. Only deploy/fuzz.sh fetches it. -->
         <jazzer.version>0.30.0</jazzer.version>
@@ -346,6 +347,12 @@
                 <groupId>gg.jte</groupId>
                 <artifactId>jte-runtime</artifactId>
                 <version>${jte.version}</version>
+            </dependency>
+            <!-- The QR code that sets up a second factor. It has no dependencies. -->
+            <dependency>
+                <groupId>com.google.zxing</groupId>
+                <artifactId>core</artifactId>
+                <version>${zxing.version}</version>
             </dependency>
             <!-- Tokens of identity providers: a well-tested library checks signatures and claims. -->
             <dependency>

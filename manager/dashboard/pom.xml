@@ -30,6 +30,11 @@
             <groupId>com.nimbusds</groupId>
             <artifactId>nimbus-jose-jwt</artifactId>
         </dependency>
+        <!-- The QR code that sets up a second factor. -->
+        <dependency>
+            <groupId>com.google.zxing</groupId>
+            <artifactId>core</artifactId>
+        </dependency>
         <!-- Simulated clusters for the tests. -->
         <dependency>
             <groupId>dev.muster</groupId>
