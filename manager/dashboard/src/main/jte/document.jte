@@ -13,6 +13,7 @@
   <title>Muster</title>
   <link rel="icon" id="icon" href="data:,">
   <link rel="stylesheet" href="${style}">
+  <link rel="stylesheet" href="${style.replace("muster.css", "sign-in.css")}">
   <script src="${morph}" defer></script>
   <script src="${logs}" type="module"></script>
   <script src="${forms}" type="module"></script>

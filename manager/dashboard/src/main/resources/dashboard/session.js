@@ -19,35 +19,103 @@ export function escaped(text) {
 }
 
 /**
- * Shows the login page.
+ * Shows a page for somebody who is not signed in. Its form has the mark `data-login`, so that no poll replaces it.
+ * @param {string} heading
+ * @param {string} content HTML
+ */
+export function showCard(heading, content) {
+  document.body.classList.remove('stale');
+  document.body.innerHTML = `<main id="main" class="sign-in">
+    <p class="product"><svg viewBox="0 0 18 18" aria-hidden="true"><path d="M1 2h16v3H1zM1 7h3v9H1zM7.5 7h3v9h-3zM14 7h3v9h-3z"/></svg>Muster</p>
+    <div class="card"><header><h1>${heading}</h1><p role="status"></p></header>${content}</div></main>`;
+}
+
+/**
+ * Writes a message below the heading of that page.
+ * @param {string} message
+ */
+export function say(message) {
+  const place = document.querySelector('.sign-in [role=status]');
+  if (place) place.textContent = message.replace(/^./, first => first.toUpperCase()).replace(/[^.]$/, '$&.').replaceAll('`', '"');
+}
+
+/**
+ * Shows the login page. If it is there already, what the user has typed stays.
  * @param {string} [why]
  */
 export function showLogin(why) {
   document.title = 'Sign in · Muster';
-  const provider = document.documentElement.dataset.provider;
-  const others = provider ? `<section class="section"><header><h2>Without a password</h2></header><div class="steps"><div>
-    <button data-provider-login>Sign in with ${escaped(provider)}</button></div></div></section>` : '';
-  document.body.innerHTML = `<main id="main"><header class="summary"><div class="sentence"><i class="mark ${why ? 'bad' : 'neutral'}"></i>
-    <h1>Sign in to this cluster.</h1></div><p role="status">${escaped(why || 'Then the page that you asked for opens.')}</p></header>${others}
-    <section class="section"><header><h2>Account</h2></header><form class="form" data-login>
-    <label>Name <input name="name" autocomplete="username" required></label>
-    <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
-    <button class="primary">Sign in</button></form></section>
-    <section class="section"><header><h2>No account yet, or no password</h2></header><div class="steps"><div>
-    <p>Run this on a manager. It prints a link that signs you in once, within 10 minutes.</p>
-    <div class="cmd"><code>muster dashboard</code></div></div></div></section></main>`;
+  if (!document.querySelector('[data-login] [name=name]')) {
+    const provider = document.documentElement.dataset.provider;
+    showCard('Sign in to this cluster.', `
+      ${provider ? `<button data-provider-login>Sign in with ${escaped(provider)}</button>` : ''}
+      <form data-login><div data-account>
+        <label>Name <input name="name" autocomplete="username" autocapitalize="none" spellcheck="false" required></label>
+        <label>Password <input name="password" type="password" autocomplete="current-password" required></label></div>
+        <div data-step hidden></div>
+        <button class="primary">Sign in</button><button type="button" class="plain" data-start-again hidden>Start again</button></form>
+      <footer><p>No account, or no way to sign in? Run this on a manager. It prints a link that works once, within 10 minutes.</p>
+        <div class="cmd"><code>muster dashboard</code></div></footer>`);
+    document.querySelector('input')?.focus();
+  }
+  say(why || (localStorage.getItem(KEY) ? 'Your session has ended. Sign in again to continue.' : ''));
+}
+
+/**
+ * Shows the fields for the second factor in place of name and password, which are sent again with them.
+ * @param {string} fields HTML from the manager; empty to go back
+ */
+function showStep(fields) {
+  const step = document.querySelector('[data-login] [data-step]');
+  if (!step) return;
+  step.innerHTML = fields;
+  for (const part of document.querySelectorAll('[data-step], [data-start-again]')) part.toggleAttribute('hidden', !fields);
+  for (const part of document.querySelectorAll('[data-account], [data-provider-login]')) part.toggleAttribute('hidden', !!fields);
+}
+
+function focusField() {
+  const field = document.querySelector('[data-step] input[required]') || document.querySelector('[data-login] [name=password]');
+  if (!(field instanceof HTMLInputElement)) return;
+  field.focus();
+  field.select();
+}
+
+/**
+ * Shows new recovery codes until the user has saved them.
+ * @param {string} html
+ */
+function showRecoveryCodes(html) {
+  showCard('You are signed in.', `<div data-login>${html}</div>`);
+  return new Promise(saved => document.querySelector('[data-close]')?.addEventListener('click', saved));
 }
 
 /**
  * Signs in. The answer is one half of the session; the browser keeps the other one as a cookie.
  * @param {object} credentials
- * @returns {Promise<string>} what went wrong; empty if somebody is signed in now
+ * @returns {Promise<string>} what went wrong or is still needed; empty if somebody is signed in now
  */
 export async function signIn(credentials) {
-  const answer = await fetch('/login', { method: 'POST', headers: sessionHeader(), body: JSON.stringify(credentials) });
-  if (!answer.ok) return (await answer.json()).message;
-  localStorage.setItem(KEY, await answer.text());
-  return '';
+  // A second click would send the same code again, and that counts as a wrong one.
+  const button = document.querySelector('[data-login] .primary');
+  button?.setAttribute('disabled', '');
+  try {
+    const answer = await fetch('/login', { method: 'POST', headers: sessionHeader(), body: JSON.stringify(credentials) });
+    const isJson = answer.headers.get('Content-Type')?.startsWith('application/json');
+    const { key, step, message } = isJson || !answer.ok ? await answer.json() : { key: await answer.text(), step: '', message: '' };
+    if (!answer.ok) {
+      if (step || answer.status === 401) showStep(step || '');
+      focusField();
+      return message;
+    }
+    // The key is stored afterwards, or a poll would replace the codes.
+    if (step) await showRecoveryCodes(step);
+    localStorage.setItem(KEY, key);
+    return '';
+  } catch {
+    return 'This manager has not responded. Try again.';
+  } finally {
+    button?.removeAttribute('disabled');
+  }
 }
 
 /** Goes to the identity provider, which sends the browser back to CALLBACK. */
@@ -150,7 +218,16 @@ document.addEventListener('click', event => {
   const target = /** @type {Element} */ (event.target);
   if (target.closest('[data-do=logout]')) signOut();
   if (target.closest('[data-provider-login]')) leaveForProvider();
+  if (target.closest('[data-start-again]')) {
+    target.closest('form')?.remove();
+    showLogin();
+  }
   const other = target.closest('a[data-other]');
   // Link to the same page on the other manager.
   if (other instanceof HTMLAnchorElement) other.href = new URL(other.href).origin + location.pathname + location.search;
+});
+
+// A link that is pasted over the login page differs only after the #, so the browser does not load it.
+addEventListener('hashchange', () => {
+  if (/[#&](login|invitation)=/.test(location.hash)) location.reload();
 });

@@ -47,6 +47,7 @@ final class Assets {
             "search.js",
             "times.js",
             "invited.js",
+            "sign-in.css",
             "shell.js",
             "socket.js",
             "log-stream.js",
