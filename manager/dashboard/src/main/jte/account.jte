@@ -43,6 +43,9 @@
         @endif
       </div>
     </section>
+    @if(view.way() == Way.PASSWORD)
+      @template.ownFactor(view = view)
+    @endif
     @if(view.way() != Way.PROXY)
       @template.sessions(
         list = view.sessions(),

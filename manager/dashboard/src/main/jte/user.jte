@@ -8,6 +8,9 @@
   actions = @`<button class="primary" data-dialog="role">Change role…</button>`,
   menu = @`
     <button data-dialog="link">New password…</button>
+    @if(view.user().secondFactor())
+      <button data-dialog="reset-factor">Reset the second factor…</button>
+    @endif
     <button data-dialog="sign-out">Sign out everywhere…</button>
     <hr>
     <button class="danger" data-dialog="remove">Remove…</button>
@@ -46,7 +49,27 @@
       command = "muster user passwd " + view.user().name(),
       button = "Create a link",
       fields = view.fields(),
-      content = @`<p>You get a link that works once within a day. Until it is used, the old password works.</p>`)
+      content = @`
+        <p>
+          You get a link that works once within a day. Until it is used, the old password works.
+          ${view.user().secondFactor() ? "The second factor stays." : ""}
+        </p>
+      `)
+    @if(view.user().secondFactor())
+      @template.dialog(
+        id = "reset-factor",
+        path = "/do/reset-second-factor",
+        title = "Reset the second factor of " + view.user().name() + "?",
+        command = "muster user reset-factor " + view.user().name(),
+        button = "Reset",
+        fields = view.fields(),
+        content = @`
+          <p>
+            The app's codes and the recovery codes stop working, and ${view.user().name()} is signed out everywhere.
+            Whoever knows the password can then sign in, so make sure who is asking.
+          </p>
+        `)
+    @endif
     @template.dialog(
       id = "sign-out",
       path = "/do/sign-out",

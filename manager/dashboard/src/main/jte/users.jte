@@ -15,6 +15,7 @@
           @template.table(head = @`
             <th>Name</th>
             <th>Role</th>
+            <th>Second factor</th>
             <th class="num">Last login</th>
             <th class="num">Account since</th>
             <th><span class="sr-only">Action</span></th>
@@ -23,6 +24,7 @@
               <tr>
                 <th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th>
                 <td>${row.role()}</td>
+                <td data-label="Second factor">${row.secondFactor() ? "yes" : "no"}</td>
                 <td class="num" data-label="Last login">
                   @if(row.lastLogin().isPresent())
                     @template.age(age = row.lastLogin().get()) ago
@@ -42,6 +44,43 @@
         @template.pager(page = view.users(), what = "people")
       </div>
     </section>
+    <section class="section">
+      @template.heading(title = "Second factor")
+      <div class="actions">
+        @if(view.factorRequired())
+          <p>It is required. Users with a password who have none must set it up when they sign in.</p>
+          <button data-dialog="optional-factor">Make it optional…</button>
+        @else
+          <p>It is optional. Users with a password set it up on their account page.</p>
+          <button data-dialog="require-factor">Require it…</button>
+        @endif
+      </div>
+    </section>
+    @if(view.factorRequired())
+      @template.dialog(
+        id = "optional-factor",
+        path = "/do/optional-second-factor",
+        title = "Make the second factor optional?",
+        command = "muster user factor optional",
+        button = "Make it optional",
+        content = @`<p>Users who have one keep it, and can turn it off. The others sign in with a password alone.</p>`)
+    @else
+      @template.dialog(
+        id = "require-factor",
+        path = "/do/require-second-factor",
+        title = "Require a second factor?",
+        command = "muster user factor required",
+        button = "Require",
+        content = @`
+          @if(!view.withoutFactor().isEmpty())
+            <p>
+              These users are signed out now, and must set it up when they sign in:
+              ${String.join(", ", view.withoutFactor())}.
+            </p>
+          @endif
+          <p>It does not apply to links from <code>muster dashboard</code>, an identity provider, or a proxy.</p>
+        `)
+    @endif
     @template.sessions(list = view.sessions(), path = "/do/end-session", named = true)
     <section class="section">
       @template.heading(title = "Links")

@@ -7,6 +7,8 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.RemoveUserResponse;
+import dev.muster.api.RequireSecondFactorResponse;
+import dev.muster.api.ResetSecondFactorResponse;
 import dev.muster.api.UpdateUserResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,29 @@ class UserCommandsTest {
                         .out())
                 .isEqualTo("ann|admin|About an hour ago\nbob|viewer|never\n");
         assertThat(daemon.run("user ls -q").out()).isEqualTo("ann\nbob\n");
+    }
+
+    @Test
+    void theSecondFactorIsShownRequiredAndReset() {
+        daemon.on(ControlCalls.listUsers(), message("""
+                    users { name: "ann" second_factor {} } users { name: "bob" } second_factor_required: true
+                    """, ListUsersResponse.class))
+                .on(
+                        ControlCalls.requireSecondFactor(),
+                        RequireSecondFactorResponse.newBuilder()
+                                .addMissing("bob")
+                                .build())
+                .on(ControlCalls.resetSecondFactor(), ResetSecondFactorResponse.getDefaultInstance());
+
+        assertThat(daemon.run("user ls --format {{.Name}}|{{.SecondFactor}}").out())
+                .isEqualTo("ann|yes\nbob|no\n");
+        assertThat(daemon.run("user factor")).isEqualTo(new Run(0, "required\n", ""));
+        assertThat(daemon.run("user factor on").err()).contains("use required or optional");
+        assertThat(daemon.run("user factor required").out()).endsWith("next sign-in: bob\n");
+        assertThat(daemon.sent(ControlCalls.requireSecondFactor()).getRequired())
+                .isTrue();
+        assertThat(daemon.run("user reset-factor ann")).isEqualTo(new Run(0, "ann\n", ""));
+        assertThat(daemon.sent(ControlCalls.resetSecondFactor()).getName()).isEqualTo("ann");
     }
 
     @Test

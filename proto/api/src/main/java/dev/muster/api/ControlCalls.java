@@ -312,6 +312,26 @@ public final class ControlCalls {
         return call("RemoveUser", ADMIN, USER, RemoveUserRequest.parser(), RemoveUserResponse.parser());
     }
 
+    /** Removes a user's second factor, and signs the user out. */
+    public static Call<ResetSecondFactorRequest, ResetSecondFactorResponse> resetSecondFactor() {
+        return call(
+                "ResetSecondFactor",
+                ADMIN,
+                USER,
+                ResetSecondFactorRequest.parser(),
+                ResetSecondFactorResponse.parser());
+    }
+
+    /** Sets whether all users with a password need a second factor. */
+    public static Call<RequireSecondFactorRequest, RequireSecondFactorResponse> requireSecondFactor() {
+        return call(
+                "RequireSecondFactor",
+                ADMIN,
+                USER,
+                RequireSecondFactorRequest.parser(),
+                RequireSecondFactorResponse.parser());
+    }
+
     /** Lists the kept revisions of a service. */
     public static Call<ServiceHistoryRequest, ServiceHistoryResponse> serviceHistory() {
         return call(

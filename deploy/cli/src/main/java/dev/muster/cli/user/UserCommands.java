@@ -4,6 +4,8 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.RemoveUserRequest;
+import dev.muster.api.RequireSecondFactorRequest;
+import dev.muster.api.ResetSecondFactorRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.cli.command.Command;
@@ -22,7 +24,8 @@ import java.util.List;
 /** The commands of {@code muster user}. */
 public final class UserCommands {
 
-    private static final Listing LISTING = Listing.columns("Name", "Role", "CreatedAt=CREATED", "LastLogin=LAST LOGIN");
+    private static final Listing LISTING =
+            Listing.columns("Name", "Role", "CreatedAt=CREATED", "LastLogin=LAST LOGIN", "SecondFactor=SECOND FACTOR");
 
     private UserCommands() {}
 
@@ -34,6 +37,12 @@ public final class UserCommands {
                         "Add a user; reads the password from a prompt or standard input",
                         UserCommands::addFlags,
                         UserCommands::add),
+                Command.of(
+                        "factor",
+                        "[required|optional]",
+                        "Show or set whether users with a password need a second factor",
+                        Flags::none,
+                        UserCommands::factor),
                 Command.of("ls", "[OPTIONS]", "List users", UserCommands::listFlags, UserCommands::list)
                         .alias("list"),
                 Command.of("logout", "USER [USER...]", "Sign users out everywhere", Flags::none, UserCommands::signOut),
@@ -43,6 +52,12 @@ public final class UserCommands {
                         "Change a user's password, and sign the user out everywhere",
                         Flags::none,
                         UserCommands::changePassword),
+                Command.of(
+                        "reset-factor",
+                        "USER [USER...]",
+                        "Remove the second factor of users who have lost it, and sign them out",
+                        Flags::none,
+                        UserCommands::resetFactor),
                 Command.of("rm", "USER [USER...]", "Remove users, and sign them out", Flags::none, UserCommands::remove)
                         .alias("remove"),
                 Command.of(
@@ -135,6 +150,33 @@ public final class UserCommands {
                         invocation, UpdateUserRequest.newBuilder().setName(name).setEndSessions(true)));
     }
 
+    private static void factor(Invocation invocation) {
+        if (invocation.operands().isEmpty()) {
+            var found = invocation.call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance());
+            invocation.print(found.getSecondFactorRequired() ? "required" : "optional");
+            return;
+        }
+        String word = invocation.first();
+        if (!List.of("required", "optional").contains(word)) {
+            throw new CommandFailure("invalid value '" + word + "': use required or optional");
+        }
+        var request = RequireSecondFactorRequest.newBuilder().setRequired(word.equals("required"));
+        var missing = invocation
+                .call(ControlCalls.requireSecondFactor(), request.build())
+                .getMissingList();
+        invocation.print(word);
+        if (!missing.isEmpty()) {
+            invocation.print("Signed out until they set it up at their next sign-in: " + String.join(", ", missing));
+        }
+    }
+
+    private static void resetFactor(Invocation invocation) {
+        EachOf.echo(invocation, name -> {
+            var request = ResetSecondFactorRequest.newBuilder().setName(name).build();
+            invocation.call(ControlCalls.resetSecondFactor(), request);
+        });
+    }
+
     private static Flags listFlags() {
         return new Flags().format().quiet("Show names only");
     }
@@ -151,7 +193,8 @@ public final class UserCommands {
                 "Name", user.getName(),
                 "Role", user.getRole(),
                 "CreatedAt", RelativeTime.ago(user.getMeta().getCreatedAt(), now),
-                "LastLogin", user.hasLastLogin() ? RelativeTime.ago(user.getLastLogin(), now) : "never");
+                "LastLogin", user.hasLastLogin() ? RelativeTime.ago(user.getLastLogin(), now) : "never",
+                "SecondFactor", user.hasSecondFactor() ? "yes" : "no");
     }
 
     private static void remove(Invocation invocation) {

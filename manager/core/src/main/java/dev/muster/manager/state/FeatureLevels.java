@@ -56,6 +56,8 @@ public final class FeatureLevels {
                                         .anyMatch(FloatingAddress.Candidate::getPausesHook))
                 || object.getCluster().getUnseenLossesCount() > 0
                 || object.getTask().hasFence()
+                || object.getUser().hasSecondFactor()
+                || object.getCluster().getDashboard().getSecondFactorRequired()
                 || object.getOperation().getType() == StorageOperation.Type.ADOPT;
     }
 

@@ -41,6 +41,8 @@ class FeatureLevelsTest {
             12 | service { spec { task { container { device_requests { count: -1 } } } } }
             12 | cluster { spec { routes { max_header_bytes: 1 } } }
             12 | cluster { trust_rules { } spec { routes { acme { eab_secret: 's' } } } }
+            13 | user { second_factor { } }
+            13 | cluster { dashboard { second_factor_required: true } }
             """)
     void anObjectRequiresTheReleaseOfItsNewestField(int level, String object) throws Exception {
         assertThat(FeatureLevels.needed(writing(object))).isEqualTo(level);

@@ -5,20 +5,29 @@ import dev.muster.api.ListClientsRequest;
 import dev.muster.api.RemoveClientRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.Outcome.Html;
+import dev.muster.manager.dashboard.page.JtefactorDialogGenerated;
+import dev.muster.manager.dashboard.page.JterecoveryCodesGenerated;
 import dev.muster.manager.dashboard.view.user.ClientList;
+import dev.muster.manager.dashboard.view.user.FactorKey;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import java.time.Instant;
+import java.util.Map;
 
-/** Actions on one's own password, on sign-ins, and on client certificates. One request. */
+/** Actions on one's own password and second factor, on sign-ins, and on client certificates. One request. */
 record AccountActions(Calls calls) {
 
     static void addTo(Actions actions) {
         Rule own = Rule.view(ObjectType.OBJECT).recording(Recorded.FAILURE);
         actions.of(AccountActions::new, "")
                 .add("own-password", own, AccountActions::changePassword)
+                .add("offer-second-factor", own, AccountActions::offer)
+                .add("own-second-factor", own, AccountActions::setUp)
+                .add("turn-off-second-factor", own, AccountActions::turnOff)
                 .add(
                         "end-own-session",
                         own,
@@ -35,6 +44,31 @@ record AccountActions(Calls calls) {
         }
         calls.changeOwnPassword(form.text("present"), form.text("password"), began(form));
         return new Done("Your password is changed. Your other sign-ins have ended.");
+    }
+
+    /** The dialog with a new key. No page has a key, because pages are cached and sent again with each poll. */
+    private Html offer(Form form) {
+        var key = FactorKey.of(calls.offerSecondFactor());
+        var fields = Map.of("began", form.text("began"));
+        return new Html(
+                Pages.write(out -> JtefactorDialogGenerated.render(out, null, key, fields, form.has("replace"))));
+    }
+
+    private Html setUp(Form form) {
+        var codes = calls.setUpOwnSecondFactor(form.text("present"), proof(form), began(form));
+        return new Html(Pages.write(out -> JterecoveryCodesGenerated.render(out, null, codes)));
+    }
+
+    private Done turnOff(Form form) {
+        calls.turnOffOwnSecondFactor(form.text("present"), form.text("otp"));
+        return new Done("Your second factor is off. Your password alone signs you in.");
+    }
+
+    static SecondFactors.Proof proof(Form form) {
+        return new SecondFactors.Proof(
+                form.optional("otp").orElse(""),
+                form.optional("new-key").orElse(""),
+                form.optional("new-otp").orElse(""));
     }
 
     private Done end(String name, Form form) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Actor;
 import dev.muster.api.ListedSession;
 import dev.muster.api.User;
@@ -7,10 +8,14 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
+import dev.muster.manager.dashboard.page.JtefactorCodeGenerated;
+import dev.muster.manager.dashboard.page.JtefactorKeyGenerated;
+import dev.muster.manager.dashboard.page.JterecoveryCodesGenerated;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Session;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.dashboard.view.user.FactorKey;
 import dev.muster.manager.security.login.SessionEnds;
 import dev.muster.manager.security.login.SignIn;
 import dev.muster.manager.state.write.CurrentActor;
@@ -18,6 +23,8 @@ import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,34 +40,46 @@ record LoginRoutes(
         Identities identities,
         Optional<OpenId> provider) {
     private static final System.Logger LOG = System.getLogger(LoginRoutes.class.getName());
+    private static final JsonMapper JSON = new JsonMapper();
 
     void login(Exchange exchange) throws IOException {
         Form form = Form.of(exchange);
-        Sessions.Credentials credentials;
         if (form.has("code")) {
-            credentials = byCode(exchange, form.text("code"));
+            respond(exchange, byCode(exchange, form.text("code")));
         } else if (form.has("provided")) {
-            credentials = byProvider(exchange, form);
+            Sessions.Credentials credentials = byProvider(exchange, form);
+            endLinkSession(exchange);
+            respond(exchange, credentials);
         } else {
-            credentials = byPassword(exchange, form.text("name"), form.text("password"));
+            try {
+                byPassword(exchange, form);
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
         }
-        // The new cookie replaces that of a link's session, which the browser then cannot end.
-        if (!form.has("code") && sessions.callerByLink(exchange, "").isPresent()) {
+    }
+
+    /** The new cookie replaces that of a link's session, which the browser then cannot end. */
+    private void endLinkSession(Exchange exchange) {
+        if (sessions.callerByLink(exchange, "").isPresent()) {
             var _ = sessions.end(exchange);
             storeLogouts();
         }
-        respond(exchange, credentials);
     }
 
-    /** The user chooses a password, with the link of an admin. */
+    /** The user chooses a password, with the link of an admin. One who needs a second factor gets no session. */
     void acceptInvitation(Exchange exchange) throws IOException {
         identities.requireProxyIfAny(exchange);
         Form form = Form.of(exchange);
         var session = listed(form.text("user"), exchange);
         try {
             var invitations = context.control().get().invitations();
-            User user = invitations.accept(session, form.text("invitation"), form.text("password"));
-            respond(exchange, sessions.start(user, began(session)));
+            Optional<User> user = invitations.accept(session, form.text("invitation"), form.text("password"));
+            if (user.isPresent()) {
+                respond(exchange, sessions.start(user.get(), began(session)));
+            } else {
+                exchange.respond(204);
+            }
         } catch (RpcFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), failure.text());
         }
@@ -92,26 +111,59 @@ record LoginRoutes(
         return sessions.startOfRoot(began(session));
     }
 
-    private Sessions.Credentials byPassword(Exchange exchange, String name, String password) {
+    private void byPassword(Exchange exchange, Form form) throws IOException {
         identities.requireProxyIfAny(exchange);
+        String name = form.text("name");
+        String password = form.text("password");
         var users = context.control().get().users();
         var session = listed(name, exchange);
         boolean local = !context.contact().get().outage().isEmpty();
         SignIn outcome = local
                 ? users.signInLocally(name, password, session.getAddress(), sessions.knows(exchange, name))
-                : users.signIn(session, password, sessions.knows(exchange, name));
+                : users.signIn(session, password, AccountActions.proof(form), sessions.knows(exchange, name));
         if (local && outcome instanceof SignIn.Known) {
             LOG.log(System.Logger.Level.INFO, "login as {0} from {1}", name, session.getAddress());
         }
-        return switch (outcome) {
-            case SignIn.Known known -> sessions.start(known.user(), began(session));
+        switch (outcome) {
+            case SignIn.Known(User user) -> {
+                endLinkSession(exchange);
+                respond(exchange, sessions.start(user, began(session)));
+            }
+            case SignIn.SetUp(User user, List<String> recoveryCodes) -> {
+                endLinkSession(exchange);
+                var credentials = sessions.start(user, began(session));
+                exchange.responseHeader("Set-Cookie", credentials.cookie());
+                String step = Pages.write(out -> JterecoveryCodesGenerated.render(out, null, recoveryCodes));
+                respond(exchange, 200, Map.of("key", credentials.key(), "step", step));
+            }
+            case SignIn.NeedsCode _ ->
+                ask(
+                        exchange,
+                        "Enter the code of your second factor.",
+                        Pages.write(out -> JtefactorCodeGenerated.render(out, null, "Code")));
+            case SignIn.NeedsSetup _ -> {
+                var key = FactorKey.of(users.secondFactors().offer(name));
+                ask(
+                        exchange,
+                        "This cluster requires a second factor. Set it up to continue.",
+                        Pages.write(out -> JtefactorKeyGenerated.render(out, null, key)));
+            }
             case SignIn.Unknown _ -> throw new HttpFailure(401, "the name or the password is wrong");
             case SignIn.Later later ->
                 throw new HttpFailure(
                         429,
                         "too many logins have failed: try again in "
                                 + Math.max(1, later.in().toSeconds()) + " s");
-        };
+        }
+    }
+
+    /** Asks for more fields. The page sends them with the name and the password, so no half-open session exists. */
+    private static void ask(Exchange exchange, String message, String fields) throws IOException {
+        respond(exchange, 401, Map.of("message", message, "step", fields));
+    }
+
+    private static void respond(Exchange exchange, int status, Map<String, String> answer) throws IOException {
+        exchange.respond(status, "application/json", JSON.writeValueAsBytes(answer));
     }
 
     private OpenId provider(Exchange exchange) {

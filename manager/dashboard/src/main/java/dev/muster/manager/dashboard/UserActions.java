@@ -4,6 +4,8 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.RemoveUserRequest;
+import dev.muster.api.RequireSecondFactorRequest;
+import dev.muster.api.ResetSecondFactorRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.manager.control.gate.Calls;
@@ -23,7 +25,14 @@ record UserActions(Calls calls) {
                 .add("invite", ControlCalls.updateUser().rule(), (own, form) -> own.invite(form.text("user")))
                 .add("user-role", ControlCalls.updateUser().rule(), UserActions::role)
                 .add("sign-out", ControlCalls.updateUser().rule(), UserActions::signOut)
-                .add("remove-user", ControlCalls.removeUser().rule(), UserActions::remove);
+                .add("remove-user", ControlCalls.removeUser().rule(), UserActions::remove)
+                .add("reset-second-factor", ControlCalls.resetSecondFactor().rule(), UserActions::resetSecondFactor);
+        actions.of(UserActions::new, "")
+                .add("require-second-factor", ControlCalls.requireSecondFactor().rule(), (own, _) -> own.require(true))
+                .add(
+                        "optional-second-factor",
+                        ControlCalls.requireSecondFactor().rule(),
+                        (own, _) -> own.require(false));
     }
 
     /** Adds a user with a password, or with a link by which the user chooses one. */
@@ -75,6 +84,21 @@ record UserActions(Calls calls) {
     private Done signOut(Form form) {
         update(UpdateUserRequest.newBuilder().setName(form.text("user")).setEndSessions(true));
         return new Done(form.text("user") + " is signed out everywhere.");
+    }
+
+    private Done resetSecondFactor(Form form) {
+        String name = form.text("user");
+        calls.call(
+                ControlCalls.resetSecondFactor(),
+                ResetSecondFactorRequest.newBuilder().setName(name).build());
+        return new Done(name + " has no second factor now, and is signed out everywhere.");
+    }
+
+    private Done require(boolean required) {
+        calls.call(
+                ControlCalls.requireSecondFactor(),
+                RequireSecondFactorRequest.newBuilder().setRequired(required).build());
+        return new Done("A second factor is " + (required ? "required" : "optional") + " now.");
     }
 
     private Done remove(Form form) {

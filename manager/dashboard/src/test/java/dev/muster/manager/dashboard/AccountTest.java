@@ -13,6 +13,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.AskedExchange;
+import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.security.login.SessionLists;
 import dev.muster.manager.security.login.SignIn;
@@ -185,7 +186,8 @@ class AccountTest {
                 .build());
         var session = ListedSession.newBuilder().setName("ann").build();
 
-        assertThat(users.signIn(session, PASSWORD, false)).isInstanceOf(SignIn.Known.class);
+        assertThat(users.signIn(session, PASSWORD, SecondFactors.Proof.NONE, false))
+                .isInstanceOf(SignIn.Known.class);
         older.control.dashboard().noteLogin(session);
 
         assertThat(older.state().userNamed("ann").orElseThrow().getSessionsList())

@@ -41,6 +41,7 @@ import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Responses;
@@ -175,6 +176,12 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.listUsers(), (control, q) -> control.users().list(q));
         on(ControlCalls.updateUser(), (control, q) -> control.users().update(q));
         on(ControlCalls.removeUser(), (control, q) -> control.users().remove(q));
+        on(
+                ControlCalls.resetSecondFactor(),
+                (control, q) -> control.users().secondFactors().reset(q));
+        on(
+                ControlCalls.requireSecondFactor(),
+                (control, q) -> control.users().secondFactors().require(q));
         onBehalf(
                 ControlCalls.updateService(),
                 (calls, q) -> calls.control.services().update(ResponderUpdate.allowed(calls.caller, calls.control, q)));
@@ -287,6 +294,21 @@ public record Calls(Control control, HttpCaller caller) {
     /** Changes the caller's password, and ends their sessions except the one that began at that time. */
     public void changeOwnPassword(String present, String password, Instant keptSession) {
         control.users().changePassword(caller.name(), present, password, caller.address(), keptSession.toEpochMilli());
+    }
+
+    public SecondFactors.Offer offerSecondFactor() {
+        return control.users().secondFactors().offer(caller.name());
+    }
+
+    /** Gives the caller a second factor, and returns its recovery codes. Other sessions end, as with a new password. */
+    public List<String> setUpOwnSecondFactor(String password, SecondFactors.Proof proof, Instant keptSession) {
+        var user = control.users().confirmed(caller.name(), password, caller.address());
+        return control.users().secondFactors().setUp(user, proof, keptSession.toEpochMilli());
+    }
+
+    public void turnOffOwnSecondFactor(String password, String code) {
+        var user = control.users().confirmed(caller.name(), password, caller.address());
+        control.users().secondFactors().turnOff(user, code);
     }
 
     /** Ends a session of the dashboard. Only admins may end those of others. */

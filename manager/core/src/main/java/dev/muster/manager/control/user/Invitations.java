@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * Invitation codes, with which users choose their own password. Each code works once, is valid for a day, and is
@@ -73,9 +74,10 @@ public final class Invitations {
      * Gives the user the password, and signs the user in: all earlier sessions end.
      *
      * @param session the session that is to begin, with the user's name and address
+     * @return empty if the user is not signed in, because that needs a second factor
      * @throws ControlFailure if the code is no longer valid, or the password is not acceptable
      */
-    public User accept(ListedSession session, String code, String password) {
+    public Optional<User> accept(ListedSession session, String code, String password) {
         var name = session.getName();
         var now = clock.instant();
         // The code is checked first: hashing a password is too expensive to do for unauthenticated callers.
@@ -85,22 +87,24 @@ public final class Invitations {
                 .setName(name)
                 .setAddress(session.getAddress())
                 .build();
-        var updated = CurrentActor.as(
+        return CurrentActor.as(
                 actor,
-                () -> transactions.write("AcceptInvitation", User.class, (state, changes) -> {
+                () -> transactions.commit("AcceptInvitation", (state, changes) -> {
                     var user = invited(state, name, code, now);
-                    var next = Users.listing(
-                                    state, user.toBuilder().clearSessions().build(), session)
-                            .setPassword(kept)
-                            .setSessionEpoch(user.getSessionEpoch() + 1)
-                            .setLastLogin(Timestamps.of(now))
+                    var next = Users.withPassword(Users.signedOut(user), kept)
                             .clearInvitation()
                             .clearInvitationEndsAt()
                             .build();
-                    changes.update(next);
-                    return next;
+                    if (!SecondFactors.passwordSuffices(state, user)) {
+                        changes.update(next);
+                        return Optional.empty();
+                    }
+                    var signedIn = Users.listing(state, next, session)
+                            .setLastLogin(Timestamps.of(now))
+                            .build();
+                    changes.update(signedIn);
+                    return Optional.of(Users.shown(signedIn));
                 }));
-        return Users.shown(updated);
     }
 
     private static User invited(ClusterState state, String name, String code, Instant now) {

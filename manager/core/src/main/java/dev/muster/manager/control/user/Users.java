@@ -15,8 +15,8 @@ import dev.muster.api.ListedSession;
 import dev.muster.api.PasswordHash;
 import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.RemoveUserResponse;
+import dev.muster.api.SecondFactor;
 import dev.muster.api.ShownText;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.UpdateUserResponse;
 import dev.muster.api.User;
@@ -61,6 +61,7 @@ public final class Users {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final SecureRandom secrets;
+    private final SecondFactors secondFactors;
 
     public Users(
             Transactions transactions,
@@ -73,6 +74,11 @@ public final class Users {
         this.passwords = passwords;
         this.clock = clock;
         this.random = random;
+        this.secondFactors = new SecondFactors(transactions, clock, secrets);
+    }
+
+    public SecondFactors secondFactors() {
+        return secondFactors;
     }
 
     public CreateUserResponse create(CreateUserRequest request) {
@@ -136,8 +142,9 @@ public final class Users {
     }
 
     public ListUsersResponse list(ListUsersRequest request) {
-        var response = ListUsersResponse.newBuilder();
-        transactions.read().users().values().forEach(user -> response.addUsers(shown(user)));
+        var state = transactions.read();
+        var response = ListUsersResponse.newBuilder().setSecondFactorRequired(SecondFactors.isRequired(state));
+        state.users().values().forEach(user -> response.addUsers(shown(user)));
         return response.build();
     }
 
@@ -165,7 +172,7 @@ public final class Users {
             var user = person(state, request.getName());
             var next = user.toBuilder();
             role.ifPresent(given -> next.setRole(given.word()));
-            password.ifPresent(next::setPassword);
+            password.ifPresent(hash -> withPassword(next, hash));
             if (request.getEndSessions() || !next.build().equals(user)) {
                 next.setSessionEpoch(user.getSessionEpoch() + 1).clearSessions();
                 requireOtherAdmin(state, changes, user, next.build());
@@ -182,33 +189,57 @@ public final class Users {
      * @param keptBeganMs when the session began that goes on
      */
     public void changePassword(String name, String present, String password, String address, long keptBeganMs) {
-        User checked = switch (check(transactions::read, name, present, address, false)) {
-            case SignIn.Known known -> known.user();
-            case SignIn.Unknown _ -> throw ControlFailure.invalid("The current password is wrong.");
-            case SignIn.Later later ->
-                throw ControlFailure.exhausted("Too many attempts have failed: try again in "
-                        + Math.max(1, later.in().toSeconds()) + " s.");
-        };
+        User checked = confirmed(name, present, address);
         var hash = kept(password);
         transactions.commit("ChangePassword", (state, changes) -> {
-            var user = person(state, name);
-            if (user.getSessionEpoch() != checked.getSessionEpoch()) {
-                throw ControlFailure.precondition("the account was changed just now: sign in again");
-            }
-            changes.update(user.toBuilder()
-                    .setPassword(hash)
+            changes.update(withPassword(signedOutExcept(unchanged(state, checked), keptBeganMs), hash)
                     .clearInvitation()
                     .clearInvitationEndsAt()
-                    .setSessionEpoch(user.getSessionEpoch() + 1)
-                    .setKeptInEpoch(user.getSessionEpoch() + 1)
-                    .setKeptBeganMs(keptBeganMs)
-                    .clearSessions()
-                    .addAllSessions(user.getSessionsList().stream()
-                            .filter(session -> session.getBeganMs() == keptBeganMs)
-                            .toList())
                     .build());
             return name;
         });
+    }
+
+    /** The account of a signed-in user who has given the password again. It is checked as at a login. */
+    public User confirmed(String name, String password, String address) {
+        var outcome = check(transactions::read, name, password, address, false);
+        if (outcome instanceof SignIn.Known(User user)) {
+            return shown(user);
+        }
+        throw outcome instanceof SignIn.Later(Duration in)
+                ? ControlFailure.exhausted(
+                        "Too many attempts have failed: try again in " + Math.max(1, in.toSeconds()) + " s.")
+                : ControlFailure.invalid("The current password is wrong.");
+    }
+
+    /** The stored account, unless its sessions have ended since it was {@linkplain #confirmed confirmed}. */
+    static User unchanged(ClusterState state, User checked) {
+        var user = person(state, checked.getName());
+        if (user.getSessionEpoch() != checked.getSessionEpoch()) {
+            throw ControlFailure.precondition("the account was changed just now: sign in again");
+        }
+        return user;
+    }
+
+    static User.Builder signedOut(User user) {
+        return user.toBuilder().setSessionEpoch(user.getSessionEpoch() + 1).clearSessions();
+    }
+
+    static User.Builder signedOutExcept(User user, long keptBeganMs) {
+        return signedOut(user)
+                .setKeptInEpoch(user.getSessionEpoch() + 1)
+                .setKeptBeganMs(keptBeganMs)
+                .addAllSessions(user.getSessionsList().stream()
+                        .filter(session -> session.getBeganMs() == keptBeganMs)
+                        .toList());
+    }
+
+    /** The second factor stays. Its delay ends, because whoever guessed codes had the old password. */
+    static User.Builder withPassword(User.Builder user, PasswordHash password) {
+        if (user.hasSecondFactor()) {
+            user.getSecondFactorBuilder().clearFailures().clearFailedAt();
+        }
+        return user.setPassword(password);
     }
 
     public RemoveUserResponse remove(RemoveUserRequest request) {
@@ -256,15 +287,32 @@ public final class Users {
      * @param session the session that is to begin, with the user's name and address
      * @param known whether the browser was signed in as this user before; if so, guesses by others do not delay it
      */
-    public SignIn signIn(ListedSession session, String password, boolean known) {
+    public SignIn signIn(ListedSession session, String password, SecondFactors.Proof proof, boolean known) {
         var outcome = check(transactions::read, session.getName(), password, session.getAddress(), known);
-        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(signedIn(user, session))) : outcome;
+        if (!(outcome instanceof SignIn.Known(User user))) {
+            return outcome;
+        }
+        var actor = Actor.newBuilder()
+                .setName(user.getName())
+                .setAddress(session.getAddress())
+                .build();
+        return CurrentActor.as(actor, () -> secondFactors.signIn(user, session, proof));
     }
 
-    /** The same for a manager that has no leader: it uses the accounts that it knows, and stores nothing. */
+    /**
+     * The same for a manager that has no leader: it uses the accounts that it knows, and stores nothing. So it can
+     * neither use up a code nor count a wrong one, and refuses users who need one.
+     */
     public SignIn signInLocally(String name, String password, String address, boolean known) {
         var outcome = check(transactions::afterwards, name, password, address, known);
-        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(user)) : outcome;
+        if (!(outcome instanceof SignIn.Known(User user))) {
+            return outcome;
+        }
+        if (!SecondFactors.passwordSuffices(transactions.afterwards(), user)) {
+            throw ControlFailure.unavailable("Your second factor cannot be checked until a majority of managers"
+                    + " responds. Try another manager, or sign in with a link from `muster dashboard`.");
+        }
+        return new SignIn.Known(shown(user));
     }
 
     private SignIn check(Supplier<ClusterState> state, String name, String password, String address, boolean known) {
@@ -290,26 +338,6 @@ public final class Users {
         return new SignIn.Known(user.orElseThrow());
     }
 
-    private User signedIn(User user, ListedSession session) {
-        var actor = Actor.newBuilder()
-                .setName(user.getName())
-                .setAddress(session.getAddress())
-                .build();
-        return CurrentActor.as(
-                actor,
-                () -> transactions.write("Login", User.class, (state, changes) -> {
-                    var stored = find(state, user.getName());
-                    if (!stored.getPassword().equals(user.getPassword())) {
-                        throw ControlFailure.precondition("the password was changed just now: sign in again");
-                    }
-                    var next = listing(state, stored, session)
-                            .setLastLogin(Timestamps.of(clock.instant()))
-                            .build();
-                    changes.update(next);
-                    return next;
-                }));
-    }
-
     /** The user with one more session in the list, if the cluster has such lists. */
     static User.Builder listing(ClusterState state, User user, ListedSession session) {
         if (state.featureLevel() < FeatureLevel.V0_1_0) {
@@ -322,8 +350,11 @@ public final class Users {
     }
 
     static User shown(User user) {
-        return user.toBuilder()
-                .clearSessions()
+        var shown = user.toBuilder();
+        if (user.hasSecondFactor()) {
+            shown.setSecondFactor(SecondFactor.getDefaultInstance());
+        }
+        return shown.clearSessions()
                 .clearPassword()
                 .clearInvitation()
                 .clearInvitationEndsAt()

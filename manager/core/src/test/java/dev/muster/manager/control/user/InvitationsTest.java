@@ -28,7 +28,8 @@ class InvitationsTest {
     }
 
     private boolean isKnown() {
-        return fixture.control.users().signIn(session("ann"), PASSWORD, false) instanceof SignIn.Known;
+        return fixture.control.users().signIn(session("ann"), PASSWORD, SecondFactors.Proof.NONE, false)
+                instanceof SignIn.Known;
     }
 
     private static ListedSession session(String name) {

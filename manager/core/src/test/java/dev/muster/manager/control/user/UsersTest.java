@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CreateUserRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListedSession;
 import dev.muster.api.RemoveUserRequest;
+import dev.muster.api.RequireSecondFactorRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.manager.control.ControlFixture;
@@ -34,11 +36,29 @@ class UsersTest {
     }
 
     private SignIn signIn(String name, String password) {
-        return users.signIn(session(name), password, false);
+        return users.signIn(session(name), password, SecondFactors.Proof.NONE, false);
     }
 
     private static ListedSession session(String name) {
         return ListedSession.newBuilder().setName(name).setAddress("10.0.0.7").build();
+    }
+
+    @Test
+    void aSecondFactorWaitsUntilNoManagerIsOlder() {
+        var older = new ControlFixture(FeatureLevel.V0_2_0).control.users();
+        older.create(CreateUserRequest.newBuilder()
+                .setName("ann")
+                .setRole("admin")
+                .setPassword(PASSWORD)
+                .build());
+        var required = RequireSecondFactorRequest.newBuilder().setRequired(true).build();
+        var proof = new SecondFactors.Proof("", "B".repeat(32), "123456");
+        String why = "a second factor requires feature level 13: upgrade all managers first";
+
+        assertThatThrownBy(() -> older.secondFactors().offer("ann")).hasMessageContaining(why);
+        assertThatThrownBy(() -> older.secondFactors().require(required)).hasMessageContaining(why);
+        assertThatThrownBy(() -> older.signIn(session("ann"), PASSWORD, proof, false))
+                .hasMessageContaining(why);
     }
 
     @Test
@@ -117,6 +137,7 @@ class UsersTest {
             signIn("ann", "guess " + i);
         }
         assertThat(signIn("ann", PASSWORD)).isInstanceOf(SignIn.Later.class);
-        assertThat(users.signIn(session("ann"), PASSWORD, true)).isInstanceOf(SignIn.Known.class);
+        assertThat(users.signIn(session("ann"), PASSWORD, SecondFactors.Proof.NONE, true))
+                .isInstanceOf(SignIn.Known.class);
     }
 }

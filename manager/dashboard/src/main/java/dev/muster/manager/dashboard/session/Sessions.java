@@ -6,6 +6,7 @@ import dev.muster.api.ListedSession;
 import dev.muster.api.User;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
+import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.manager.security.login.SessionEnds;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
@@ -169,10 +170,10 @@ public final class Sessions {
         if (session.isOfRoot()) {
             return Optional.of(new HttpCaller("root", UserRole.ADMIN, address));
         }
+        ClusterState known = state.get();
         return session.given()
-                .or(() -> state.get()
-                        .userNamed(session.name())
-                        .filter(session::isOf)
+                .or(() -> known.userNamed(session.name())
+                        .filter(user -> session.isOf(user) && !SecondFactors.isMissing(known, user))
                         .flatMap(user -> UserRole.of(user.getRole())))
                 .map(role -> new HttpCaller(session.name(), role, address));
     }

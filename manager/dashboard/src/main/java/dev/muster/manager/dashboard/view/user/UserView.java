@@ -37,8 +37,9 @@ public record UserView(
                         Mark.OK,
                         user.getName() + " has the role " + user.getRole() + ".",
                         row.lastLogin()
-                                .map(login -> "The last login was " + login.text() + " ago.")
-                                .orElse("There was no login yet."),
+                                        .map(login -> "The last login was " + login.text() + " ago.")
+                                        .orElse("There was no login yet.")
+                                + (row.secondFactor() ? " The account has a second factor." : ""),
                         user.getName()),
                 row,
                 Map.of("user", user.getName(), "was", user.getRole()),

@@ -1,6 +1,8 @@
 package dev.muster.manager.dashboard.view.user;
 
 import dev.muster.api.User;
+import dev.muster.manager.control.user.MetricsTokens;
+import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -15,10 +17,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** The lists of users, sign-ins and client certificates. One filter applies to all. Pure. */
-public record UsersView(Summary summary, Page<Row> users, SessionList sessions, ClientList clients)
+public record UsersView(
+        Summary summary,
+        Page<Row> users,
+        SessionList sessions,
+        ClientList clients,
+        boolean factorRequired,
+        List<String> withoutFactor)
         implements PageView {
 
-    public record Row(String name, String role, Optional<Age> lastLogin, Age created) {}
+    public record Row(String name, String role, boolean secondFactor, Optional<Age> lastLogin, Age created) {}
 
     public static UsersView of(PageModel model, Query query, Reader reader) {
         List<Row> rows = model.state().users().values().stream()
@@ -42,13 +50,20 @@ public record UsersView(Summary summary, Page<Row> users, SessionList sessions, 
                 summary,
                 Page.of(rows, row -> row.name() + " " + row.role(), query),
                 SessionList.filtered(model, reader, query.text("q")),
-                ClientList.of(model, query.text("q")));
+                ClientList.of(model, query.text("q")),
+                SecondFactors.isRequired(model.state()),
+                model.state().users().values().stream()
+                        .filter(user -> MetricsTokens.isPerson(user) && !user.hasSecondFactor())
+                        .map(User::getName)
+                        .sorted()
+                        .toList());
     }
 
     static Row row(PageModel model, User user) {
         return new Row(
                 user.getName(),
                 user.getRole(),
+                user.hasSecondFactor(),
                 user.hasLastLogin() ? Optional.of(model.age(user.getLastLogin())) : Optional.empty(),
                 model.age(user.getMeta().getCreatedAt()));
     }
