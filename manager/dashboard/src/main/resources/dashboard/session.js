@@ -1,5 +1,6 @@
 // Signing in and out, and the behaviour while this manager does not answer.
 // @ts-check
+import { utcText } from './times.js';
 
 const KEY = 'muster-key';
 /** The state that the identity provider must return: only the browser that began the login may finish it. */
@@ -183,8 +184,7 @@ export function showUnreachable() {
   const banner = document.getElementById('banner');
   const text = banner?.querySelector('[role=status]');
   if (!banner || !text || !banner.hidden) return;
-  const since = new Date().toISOString().slice(11, 19);
-  text.innerHTML = `<b>This manager has not responded since ${since} UTC.</b> What you see is from then. The page retries automatically.`;
+  text.innerHTML = `<b>This manager has not responded since ${utcText(Date.now())}.</b> What you see is from then. The page retries automatically.`;
   const mark = banner.querySelector('.mark');
   if (mark) mark.className = 'mark bad';
   banner.dataset.unreachable = '';

@@ -13,6 +13,7 @@ import dev.muster.api.ListClientsResponse;
 import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.ListStorageResponse;
+import dev.muster.api.ListUsersResponse;
 import dev.muster.api.MigrationCalls;
 import dev.muster.api.MigrationsResponse;
 import dev.muster.api.NodeContents;
@@ -65,6 +66,7 @@ class ListsAsJsonTest {
         SampleCluster.answer(daemon);
         on(ControlCalls.nodeContents(), "items { name: 'c' bytes: 1234 } items { name: 'd' }", NodeContents.class);
         on(ControlCalls.listAudit(), "entries { meta { created_at @ } }", ListAuditResponse.class);
+        on(ControlCalls.listUsers(), "users { meta { created_at @ } last_login @ }", ListUsersResponse.class);
         on(ControlCalls.listClients(), "clients { created_at @ expires_at @ }", ListClientsResponse.class);
         on(
                 ControlCalls.listRegistryLogins(),

@@ -190,11 +190,13 @@ public final class UserCommands {
 
     private static Row row(User user, Instant now) {
         return Row.of(
-                "Name", user.getName(),
-                "Role", user.getRole(),
-                "CreatedAt", RelativeTime.ago(user.getMeta().getCreatedAt(), now),
-                "LastLogin", user.hasLastLogin() ? RelativeTime.ago(user.getLastLogin(), now) : "never",
-                "SecondFactor", user.hasSecondFactor() ? "yes" : "no");
+                        "Name", user.getName(),
+                        "Role", user.getRole(),
+                        "CreatedAt", RelativeTime.ago(user.getMeta().getCreatedAt(), now),
+                        "LastLogin", user.hasLastLogin() ? RelativeTime.ago(user.getLastLogin(), now) : "never",
+                        "SecondFactor", user.hasSecondFactor() ? "yes" : "no")
+                .time("CreatedAt", user.getMeta().getCreatedAt())
+                .time("LastLogin", user.getLastLogin());
     }
 
     private static void remove(Invocation invocation) {
