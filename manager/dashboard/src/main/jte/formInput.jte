@@ -41,6 +41,9 @@ ${input.value()}</textarea>
       @endif
     </label>
   @endif
+  @if(style.kind() == Input.Kind.COMMAND)
+    <button type="button" data-shell>Run in a shell</button>
+  @endif
   @if(!style.help().isEmpty())
     <small>${style.help()}</small>
   @endif

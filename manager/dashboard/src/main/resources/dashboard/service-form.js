@@ -226,6 +226,15 @@ document.addEventListener('click', event => {
   edited(form, 0);
 });
 
+document.addEventListener('click', event => {
+  const field = /** @type {Element} */ (event.target).closest('[data-shell]')?.parentElement;
+  for (const command of field ? fieldsIn(field) : []) {
+    command.value = `sh -c '${command.value.trim().replaceAll("'", "'\\''")}'`;
+    command.focus();
+    command.dispatchEvent(new Event('input', { bubbles: true }));
+  }
+});
+
 // Review, or Enter in a field.
 document.addEventListener('submit', async event => {
   const form = formOf(event);

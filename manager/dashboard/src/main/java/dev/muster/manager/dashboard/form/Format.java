@@ -37,7 +37,7 @@ record Format(Function<Object, String> show, Function<String, Object> parse, Lis
     static final Format WORDS = free(
             words -> ShellWords.join(
                     ((List<?>) words).stream().map(String::valueOf).toList()),
-            ShellWords::split);
+            Commands::words);
 
     private static Format free(Function<Object, String> show, Function<String, Object> parse) {
         return new Format(show, parse, List.of());

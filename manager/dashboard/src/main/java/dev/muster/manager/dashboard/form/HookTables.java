@@ -63,7 +63,7 @@ final class HookTables {
         String same = "the service's";
         String title = "Step's command";
         Field<Hook> command =
-                Field.<Hook>at("command", Format.WORDS, "command", title, "").styled(Input.Kind.WIDE, "");
+                Field.<Hook>at("command", Format.WORDS, "command", title, "").styled(Input.Kind.COMMAND, "");
         List<Column<Hook>> columns = new ArrayList<>(List.of(
                 new Column<>(command, !ownContainer, false, ""),
                 Column.optional(Field.at("timeout", Format.TIME, "timeout", "Step's timeout", "10m")),

@@ -35,6 +35,8 @@ public record Input(
         PLAIN,
         /** Takes two columns. */
         WIDE,
+        /** Takes two columns, and offers a shell if the command is refused. */
+        COMMAND,
         /** Is folded away while it has its default. */
         RARE,
         /** Shows all its choices side by side. */

@@ -97,7 +97,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                 "health",
                                 "Health check",
                                 "As in the image",
-                                block("Exit code 0 is healthy. Write durations like 10s or 1m30s.", Settings.health()),
+                                block("", Settings.health()),
                                 declared(LabelTopic.HEALTH)),
                         group("restarts", "Restarts", "Always, after 5s", block("", Settings.restart())),
                         labels())
@@ -106,14 +106,18 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
     }
 
     private Group image() {
+        var image = Settings.image().styled(Input.Kind.WIDE, "");
         List<Part> parts = new ArrayList<>(
                 creates
                         ? List.of(
-                                Settings.name().wide(),
-                                Settings.image().wide(),
-                                Settings.mode().wide())
-                        : List.of(Settings.image().wide(), new NewestImage()));
-        parts.addAll(List.of(Settings.arguments().wide(), Settings.entrypoint().wide()));
+                                Settings.name().styled(Input.Kind.WIDE, ""),
+                                image,
+                                Settings.mode().styled(Input.Kind.WIDE, "This cannot be changed later"))
+                        : List.of(image, new NewestImage()));
+        parts.add(Settings.arguments()
+                .styled(Input.Kind.COMMAND, "Runs without a shell, after the entrypoint if there is one"));
+        parts.add(
+                Settings.entrypoint().styled(Input.Kind.COMMAND, "The program that gets the command as its arguments"));
         return group("image", "Container", "", block("", parts));
     }
 

@@ -30,8 +30,8 @@ record Setting(Field<ServiceSpec> field, BiConsumer<Edit, String> command) imple
         return new Setting(change.apply(field), command);
     }
 
-    Setting wide() {
-        return with(own -> own.styled(Input.Kind.WIDE, ""));
+    Setting styled(Input.Kind kind, String help) {
+        return with(own -> own.styled(kind, help));
     }
 
     @Override

@@ -194,7 +194,7 @@ final class Settings {
     static List<Part> health() {
         return List.of(
                 healthSwitch(),
-                healthCommand().wide(),
+                healthCommand().styled(Input.Kind.COMMAND, "Exit code 0 is healthy"),
                 health("interval", Format.TIME, "Interval", "30s"),
                 health("timeout", Format.TIME, "Timeout", "30s"),
                 health("retries", Format.SMALL_COUNT, "Retries", "3"),
@@ -280,7 +280,7 @@ final class Settings {
         List<String> test = new ArrayList<>();
         if (!text.isBlank()) {
             test.add(isDirect(spec) ? "CMD" : "CMD-SHELL");
-            test.addAll(isDirect(spec) ? ShellWords.split(text) : List.of(text.strip()));
+            test.addAll(isDirect(spec) ? Commands.words(text) : List.of(text.strip()));
         }
         return withTest(requireCheck(spec), test);
     }
