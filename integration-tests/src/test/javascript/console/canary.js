@@ -23,7 +23,7 @@ step("the api gets canaries, and the stack's file catches up with the forms", as
   await settingsOf("myapp_api");
   const release = await group("release");
   await release.getByRole("radio", { name: "Canary" }).check();
-  await release.locator('[name="muster.canary.traffic"]').fill("80%");
+  await release.locator('[name="muster.canary.traffic"]').fill("80");
   await save("/services/myapp_api");
 
   await search("myapp");

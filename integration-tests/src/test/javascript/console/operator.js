@@ -113,6 +113,16 @@ export async function fill(within, values) {
 }
 
 /**
+ * Chooses a daily schedule.
+ * @param {Locator} within
+ * @param {string} time such as 03:30
+ */
+export async function everyDayAt(within, time) {
+  await within.getByLabel("Repeat").selectOption("Every day");
+  await fill(within, { At: time });
+}
+
+/**
  * Saves the form of a service or volume.
  * @param {string} next the path that it leads to
  */

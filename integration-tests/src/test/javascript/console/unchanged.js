@@ -28,7 +28,19 @@ step("the forms of the services and the volume have nothing to save", async () =
   }
   await search("myapp_db_data");
   await follow("Change…");
-  await hasNothingToSave("Backup schedule");
+  await main.getByLabel("Repeat").selectOption("Cron expression");
+  await hasNothingToSave("Cron expression");
+});
+
+step("an edit of the cluster's settings is still there after a visit to another page", async () => {
+  await visit("Settings");
+  const email = (await group("certificates")).getByLabel("Email address", { exact: true });
+  const stored = await email.inputValue();
+  await email.fill("other@routes.test");
+  await visit("Services");
+  await visit("Settings");
+  assert.equal(await email.inputValue(), "other@routes.test");
+  await email.fill(stored);
 });
 
 step("the forms of the cluster's settings change nothing", async () => {

@@ -5,24 +5,29 @@
   <form id="service-form" class="groups" data-draft="${form.draft()}" data-state="${form.state()}"
         data-plan="${form.planPath()}" autocomplete="off" spellcheck="false">
     @template.fields(fields = form.fields())
-    <div class="panel">
-      @for(var section : form.sections())
-        <details class="group" id="${section.id()}" open="${section.id().equals(form.open())}">
-          <summary>
-            <b>${section.title()}</b><span>${section.summary()}</span><small class="edited">Edited</small>
-            @template.icon(name = "down")
-          </summary>
-          @for(var notice : form.noticesOf(section.id()))
-            <p class="line tint warn">
-              <i class="mark warn"></i><span>${notice.text()}</span> <a href="${notice.link()}">${notice.action()}</a>
-            </p>
-          @endfor
-          @for(var block : section.blocks())
-            @template.formBlock(form = form, block = block)
-          @endfor
-        </details>
-      @endfor
-    </div>
+    @for(var panel : form.panels())
+      @if(!panel.getFirst().common())
+        <h2>More settings</h2>
+      @endif
+      <div class="panel">
+        @for(var section : panel)
+          <details class="group" id="${section.id()}" open="${section.id().equals(form.open())}">
+            <summary>
+              <b>${section.title()}</b><span>${section.summary()}</span><small class="edited">Edited</small>
+              @template.icon(name = "down")
+            </summary>
+            @for(var notice : form.noticesOf(section.id()))
+              <p class="line tint warn">
+                <i class="mark warn"></i><span>${notice.text()}</span> <a href="${notice.link()}">${notice.action()}</a>
+              </p>
+            @endfor
+            @for(var block : section.blocks())
+              @template.formBlock(form = form, block = block)
+            @endfor
+          </details>
+        @endfor
+      </div>
+    @endfor
     <p class="unsaved" hidden><b></b><button class="primary">Review</button></p>
   </form>
   <aside id="form-plan" class="panel" tabindex="-1" aria-labelledby="form-plan-h">

@@ -5,7 +5,8 @@
 !{var locked = input.fixed() || !form.may(input.name());}
 !{var style = input.style();}
 !{var plain = style.kind() == Input.Kind.PLAIN || input.isRare();}
-<div class="field ${plain ? "" : "double"}" data-when="${style.when()}">
+!{var whole = style.kind() == Input.Kind.SCHEDULE || (style.kind() == Input.Kind.SWITCH && input.choices().size() > 2);}
+<div class="field ${plain ? "" : whole ? "full" : "double"}" data-when="${style.when()}">
   @if(style.kind() == Input.Kind.SWITCH)
     <span>${input.label()}</span>
     <div class="switch" role="radiogroup" aria-label="${input.label()}">
@@ -16,6 +17,8 @@
         </label>
       @endfor
     </div>
+  @elseif(style.kind() == Input.Kind.SCHEDULE)
+    @template.formSchedule(input = input, locked = locked)
   @else
     <label class="field">
       <span>${input.label()}</span>
@@ -37,9 +40,13 @@ ${input.value()}</textarea>
       @else
         <input name="${input.name()}" value="${input.value()}" placeholder="${input.hint()}"
                list="${style.words().isEmpty() ? null : FormView.listId(style.words())}"
-               aria-description="${style.help()}" disabled="${locked}">
+               aria-description="${style.unit().isEmpty() ? "" : "In " + style.unit() + ". "}${style.help()}"
+               disabled="${locked}">
       @endif
     </label>
+    @if(!style.unit().isEmpty())
+      <span class="field-unit" aria-hidden="true">${style.unit()}</span>
+    @endif
   @endif
   @if(style.kind() == Input.Kind.COMMAND)
     <button type="button" data-shell>Run in a shell</button>

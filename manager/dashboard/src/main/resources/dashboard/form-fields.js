@@ -7,6 +7,9 @@ import { sessionHeader } from './session.js';
 
 /** Where the target stands on a gauge, in per cent of its width. */
 const TARGET_AT = 75;
+const SCHEDULE_NAMES = new Map([['@hourly', '0 * * * *'], ['@daily', '0 0 * * *'], ['@weekly', '0 0 * * 0'], ['@monthly', '0 0 1 * *']]);
+/** The schedules that the controls can show: minute, hour, and weekday or day of the month. */
+const SIMPLE_SCHEDULE = /^([0-5]?\d) (?:\* \* \* \*|([01]?\d|2[0-3]) (?:\* \* (?:\*|([0-6]))|([1-9]|1\d|2[0-8]) \* \*))$/;
 
 /** @param {ParentNode} parent */
 export function fieldsIn(parent) {
@@ -44,7 +47,12 @@ export function edits(form) {
   for (const part of form.querySelectorAll('[data-when]')) {
     const [name, value] = (part.getAttribute('data-when') || '').split('=');
     const row = part.closest('[data-row]')?.getAttribute('data-row');
-    part.toggleAttribute('hidden', !!name && named(form, row ? `${row}.${name}` : name)?.value !== value);
+    part.toggleAttribute('hidden', !!name && !value.split('|').includes(named(form, row ? `${row}.${name}` : name)?.value ?? ''));
+  }
+  // A value such as 1h brings its own unit.
+  for (const unit of form.querySelectorAll('.field-unit')) {
+    const field = unit.parentElement?.querySelector('input');
+    unit.toggleAttribute('hidden', !/^[\d.]*$/.test((field?.value || field?.placeholder || '').trim()));
   }
   const changed = fieldsIn(form).filter(field => field.classList.toggle('changed', isChanged(field))).map(field => [field.name, field.value]);
   const removed = [...form.querySelectorAll('.row.removed')].map(row => [`${row.getAttribute('data-row')}.remove`, '1']);
@@ -132,7 +140,53 @@ export function fill(form, values) {
     else toggleRow(place);
     unfold(place);
   }
+  form.querySelectorAll('.picker').forEach(readSchedule);
   return complete;
+}
+
+/**
+ * The controls of a schedule.
+ * @param {Element} picker
+ */
+function controls(picker) {
+  const all = /** @type {HTMLInputElement[]} */ ([...picker.querySelectorAll('input, select')]);
+  return Object.fromEntries(all.map(control => [control.dataset.pick || 'cron', control]));
+}
+
+/** @param {string} schedule */
+const asFields = schedule => SCHEDULE_NAMES.get(schedule) ?? schedule;
+
+/** @param {Element} picker */
+function showControls(picker) {
+  const repeat = controls(picker).repeat.value;
+  for (const part of picker.querySelectorAll('[data-for]')) part.toggleAttribute('hidden', !part.getAttribute('data-for')?.split(' ').includes(repeat));
+}
+
+/**
+ * Sets the controls of a schedule to its cron expression.
+ * @param {Element} picker
+ */
+function readSchedule(picker) {
+  const { cron, repeat, minute, time, weekday, day } = controls(picker);
+  const [simple, minutes, hour, ofWeek, ofMonth] = SIMPLE_SCHEDULE.exec(asFields(cron.value)) ?? [];
+  if (simple) minute.value = String(Number(minutes));
+  if (hour) time.value = `${hour.padStart(2, '0')}:${minutes.padStart(2, '0')}`;
+  if (ofWeek) weekday.value = ofWeek;
+  if (ofMonth) day.value = ofMonth;
+  repeat.value = ofMonth ? 'month' : ofWeek ? 'week' : hour ? 'day' : simple ? 'hour' : cron.value && 'cron';
+  showControls(picker);
+}
+
+/**
+ * Sets the cron expression of a schedule to its controls. The manager refuses one with a part missing.
+ * @param {Element} picker
+ */
+export function writeSchedule(picker) {
+  const { cron, repeat, minute, time, weekday, day } = controls(picker);
+  const at = time.value.split(':').filter(part => part).map(Number).reverse().join(' ');
+  const chosen = { hour: `${minute.value.trim()} * * * *`, day: `${at} * * *`, week: `${at} * * ${weekday.value}`, month: `${at} ${day.value} * *` }[repeat.value] ?? '';
+  if (repeat.value !== 'cron') cron.value = chosen === asFields(cron.defaultValue) ? cron.defaultValue : chosen;
+  showControls(picker);
 }
 
 /** @param {Element} place a field, a row or the form */

@@ -23,12 +23,15 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
             .where(target -> target >= 0.01);
 
     private static final Option<Integer> MIN =
-            new Option<>("min", "Minimum", COUNT, "1", "The minimum number of replicas");
-    private static final Option<Integer> MAX = new Option<>("max", "Maximum", COUNT, "", "The maximum (required)");
-    private static final Option<Double> CPU =
-            new Option<>("cpu", "CPU target", TARGET, "", "The target in CPU cores per task (or use requests)");
+            new Option<>("min", "Minimum", COUNT, "1", "Kept even without any load").in("tasks");
+    private static final Option<Integer> MAX =
+            new Option<>("max", "Maximum", COUNT, "", "Never exceeded (required)").in("tasks");
+    private static final Option<Double> CPU = new Option<>(
+                    "cpu", "CPU target", TARGET, "", "The target in CPU cores per task (or use requests)")
+            .in("cores");
     private static final Option<Double> REQUESTS = new Option<>(
-            "requests", "Request target", TARGET, "", "The target in requests per second per task, on routes");
+                    "requests", "Request target", TARGET, "", "The target in requests per second per task, on routes")
+            .in("req/s");
 
     public static final Label<AutoscaleSpec> LABEL = new Label<>(
                     "muster.autoscale",

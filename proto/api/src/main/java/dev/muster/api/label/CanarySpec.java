@@ -45,30 +45,34 @@ public record CanarySpec(
             "1",
             "The number of canaries, at most one per replica");
     private static final Option<Double> TRAFFIC = new Option<>(
-            "traffic",
-            "Share of traffic",
-            percent("a whole percentage from 0% to 100%", ""),
-            "",
-            "The share of all canaries together");
+                    "traffic",
+                    "Share of traffic",
+                    percent("a whole percentage from 0% to 100%", ""),
+                    "",
+                    "For all canaries together. Without it, each gets as much as any task")
+            .in("%");
     private static final Option<Duration> PROMOTE = new Option<>(
-            "promote",
-            "Promote after",
-            ValueType.duration("0s", "720h"),
-            "",
-            "Promote automatically after this time without a failure");
+                    "promote",
+                    "Promote after",
+                    ValueType.duration("0s", "720h"),
+                    "",
+                    "Promote automatically after this time without a failure")
+            .in("min");
     private static final Option<Duration> KEEP = new Option<>(
                     "keep",
                     "Keep the old tasks for",
                     ValueType.duration("1s", "720h"),
                     "",
                     "How long the old tasks stay after the promotion (requires tasks=all)")
+            .in("min")
             .rarelyUsed();
     private static final Option<Double> ERRORS = new Option<>(
-            "errors",
-            "Error limit",
-            percent("a percentage from 0% to 100%", "([.][0-9]{1,3})?"),
-            "2%",
-            "By how many points the error rate may exceed that of the old tasks");
+                    "errors",
+                    "Error limit",
+                    percent("a percentage from 0% to 100%", "([.][0-9]{1,3})?"),
+                    "2%",
+                    "By how many points the error rate may exceed that of the old tasks")
+            .in("points");
     private static final Option<String> PREVIEW = new Option<>(
                     "preview",
                     "Preview host",

@@ -34,18 +34,20 @@ public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Opti
             "Time zone",
             ValueType.of("a name such as Europe/Berlin", ScheduleOptions::zoneNamed),
             "UTC",
-            "The time zone");
+            "Its daylight saving time applies too");
     private static final Option<String> OVERLAP = new Option<>(
             "overlap",
             "If still running",
-            ValueType.choice("skip", "replace"),
+            ValueType.choice("skip", "replace").suggesting("Skip the run", "Replace it"),
             "skip",
             "Skip the new run, or replace the old one, if that is still active");
     private static final Option<Duration> LATE = new Option<>(
                     "late", "Latest start", ValueType.duration("10s", "8760h"), "1h", "How late a run may start")
+            .in("min")
             .rarelyUsed();
     private static final Option<Duration> TIMEOUT = new Option<>(
                     "timeout", "Time limit", ValueType.duration("1s", "8760h"), "", "A longer run is stopped and fails")
+            .in("min")
             .rarelyUsed();
 
     public static final Label<ScheduleOptions> LABEL = new Label<>(

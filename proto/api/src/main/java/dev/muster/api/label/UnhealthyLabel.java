@@ -15,7 +15,7 @@ public final class UnhealthyLabel {
                     "muster.unhealthy",
                     SERVICE,
                     FeatureLevel.V0_3_0,
-                    ValueType.choice("replace", KEEP),
+                    ValueType.choice("replace", KEEP).suggesting("Replace them", "Keep them running"),
                     "Replace an unhealthy task, or keep it running without new connections",
                     KEEP)
             .titled(LabelTopic.HEALTH, "Unhealthy tasks")

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param expected describes the valid values, for errors and the manual: "a number from 1 to 10"
  * @param options empty unless the value is a list of options
  * @param choices all valid values, if they are few words
- * @param suggestions usual values, which forms offer
+ * @param suggestions usual values, which forms offer; of a choice, the forms' words for its values
  * @param reader returns nothing for an invalid value, or throws a {@link SyntaxFailure} that says more
  */
 public record ValueType<T>(
@@ -29,8 +29,7 @@ public record ValueType<T>(
     public static final ValueType<Boolean> BOOLEAN = choice("true", "false").map(Boolean::valueOf);
 
     /** Only managers have the library that checks a schedule. */
-    public static final ValueType<String> CRON = of("five cron fields, or a name such as @daily", Optional::of)
-            .suggesting("@hourly", "@daily", "@weekly", "@monthly", "30 2 * * *");
+    public static final ValueType<String> CRON = of("five cron fields, or a name such as @daily", Optional::of);
 
     private static final int MAX_OPTIONS_LENGTH = 1024;
     private static final String DURATION = "a duration from ";

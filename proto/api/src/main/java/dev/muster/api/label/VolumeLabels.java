@@ -32,8 +32,8 @@ public final class VolumeLabels {
                     "muster.backup.mode",
                     MOUNT,
                     V0_1_0,
-                    ValueType.choice("clone", "live"),
-                    "Back up from a clone, or in place without a freeze",
+                    ValueType.choice("clone", "live").suggesting("From a clone", "In place, without a freeze"),
+                    "A clone freezes the containers briefly. In place, files may change during the backup",
                     "live")
             .titled(LabelTopic.BACKUPS, "Backup mode")
             .withDefault("clone");
@@ -42,7 +42,7 @@ public final class VolumeLabels {
                     "muster.standby",
                     MOUNT,
                     V0_1_0,
-                    ValueType.duration("10s", "720h"),
+                    ValueType.duration("10s", "720h").suggesting("1m", "5m", "1h"),
                     "Update a copy on another node at this interval",
                     "1m")
             .titled(LabelTopic.BACKUPS, "Standby copy every");
@@ -53,7 +53,7 @@ public final class VolumeLabels {
                     MOUNT,
                     DEV_BUILD_1,
                     ValueType.BOOLEAN.readBy(text -> Optional.of(Boolean.parseBoolean(text))),
-                    "The volume may start empty on any node",
+                    "For caches: a task may start with an empty volume on any node",
                     "true")
             .titled(LabelTopic.BACKUPS, "May start empty")
             .withDefault("false");

@@ -50,9 +50,10 @@ final class DeclaredSettings {
         return spec.build();
     }
 
-    static List<Part> of(List<Label<?>> labels) {
+    static List<Part> of(List<Label<?>> labels, ServiceSpec stored) {
         return labels.stream()
-                .flatMap(label -> LabelFields.of(label).stream())
+                .flatMap(label ->
+                        LabelFields.inForm(label, stored.getAnnotations().getLabelsMap()).stream())
                 .<Part>map(field -> Setting.ofLabel(
                         field.in("", spec -> spec.getAnnotations().getLabelsMap(), (before, all) -> {
                             var spec = before.toBuilder();
@@ -93,7 +94,7 @@ final class DeclaredSettings {
         Predicate<Mount> meant = mount ->
                 hasFields(mount) && (source.isEmpty() || mount.getSource().equals(source));
         return LabelPlace.MOUNT.labels().stream()
-                .flatMap(label -> LabelFields.of(label).stream())
+                .flatMap(label -> LabelFields.inForm(label, Map.of()).stream())
                 .<Part>map(field -> Setting.ofLabel(field.<ServiceSpec>in(
                         prefix,
                         spec -> labels(spec, meant),

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.form;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -21,6 +22,9 @@ record Field<T>(
         Function<T, String> read,
         BiFunction<T, String, T> write,
         Input.Style style) {
+
+    /** How the units are written that belong to a value. The others, such as cores, are only shown. */
+    private static final Map<String, String> SUFFIXES = Map.of("%", "%", "points", "%", "sec", "s", "min", "m");
 
     Field(
             String name,
@@ -81,21 +85,35 @@ record Field<T>(
         return new Field<>(name, label, hint, choices, read, write.andThen(step), style);
     }
 
+    private Field<T> with(Input.Style other) {
+        return new Field<>(name, label, hint, choices, read, write, other);
+    }
+
     Field<T> styled(Input.Kind kind, String help) {
-        return new Field<>(
-                name, label, hint, choices, read, write, new Input.Style(kind, help, style.words(), style.when()));
+        return with(new Input.Style(kind, help, style.words(), style.when(), style.unit()));
     }
 
     /** The same field, which applies only while another has this value. */
     Field<T> when(String other, String value) {
-        return new Field<>(
-                name,
-                label,
-                hint,
-                choices,
-                read,
-                write,
-                new Input.Style(style.kind(), style.help(), style.words(), other + "=" + value));
+        return with(new Input.Style(style.kind(), style.help(), style.words(), other + "=" + value, style.unit()));
+    }
+
+    /** The same field, with a text for each of its choices. */
+    Field<T> worded(Map<String, String> words) {
+        var texts = choices.stream()
+                .map(choice -> words.getOrDefault(choice, choice))
+                .toList();
+        return with(new Input.Style(style.kind(), style.help(), texts, style.when(), style.unit()));
+    }
+
+    Field<T> withUnit(String unit) {
+        return with(new Input.Style(style.kind(), style.help(), style.words(), style.when(), unit));
+    }
+
+    /** A plain number gets the unit that the field shows. */
+    String complete(String typed) {
+        String suffix = SUFFIXES.getOrDefault(style.unit(), "");
+        return !suffix.isEmpty() && typed.strip().matches("[0-9]+([.][0-9]+)?") ? typed.strip() + suffix : typed;
     }
 
     /** The same field of a {@code W} that contains the {@code T}. */
@@ -111,7 +129,12 @@ record Field<T>(
                     T after = write.apply(part, text);
                     return after.equals(part) ? whole : set.apply(whole, after);
                 },
-                style);
+                new Input.Style(
+                        style.kind(),
+                        style.help(),
+                        style.words(),
+                        style.when().isEmpty() ? "" : prefix + style.when(),
+                        style.unit()));
     }
 
     Change.Detail detail(T before, T after) {
@@ -120,10 +143,15 @@ record Field<T>(
 
     private String word(T value) {
         Input shown = input("", value, "", false);
-        if (!shown.value().isEmpty()) {
-            return shown.word(shown.value());
+        return shown.value().isEmpty() ? unset() : shown.word(shown.value());
+    }
+
+    /** What an empty field means. With a unit, "none" would be read as zero. */
+    String unset() {
+        if (hint.isEmpty() || hint.startsWith("such as ")) {
+            return style.unit().isEmpty() ? "none" : "not set";
         }
-        return hint.isEmpty() || hint.startsWith("such as ") ? "none" : hint;
+        return hint;
     }
 
     /** Whether the text is not the one that was shown. Browsers send every line break as a line feed. */

@@ -62,11 +62,12 @@ final class HookTables {
     private static List<Column<Hook>> columns(boolean ownContainer) {
         String same = "the service's";
         String title = "Step's command";
-        Field<Hook> command =
-                Field.<Hook>at("command", Format.WORDS, "command", title, "").styled(Input.Kind.COMMAND, "");
+        Field<Hook> command = Field.<Hook>at("command", Format.WORDS, "command", title, "such as ./migrate")
+                .styled(Input.Kind.COMMAND, "");
         List<Column<Hook>> columns = new ArrayList<>(List.of(
                 new Column<>(command, !ownContainer, false, ""),
-                Column.optional(Field.at("timeout", Format.TIME, "timeout", "Step's timeout", "10m")),
+                Column.optional(Field.<Hook>at("timeout", Format.TIME, "timeout", "Step's timeout", "10m")
+                        .withUnit("min")),
                 rare(Field.at("user", Format.TEXT, "user", "Step's user", same)),
                 rare(Field.at("dir", Format.TEXT, "dir", "Step's directory", same))));
         if (ownContainer) {

@@ -25,10 +25,24 @@ public record Input(
      * How a field is presented.
      *
      * @param words the texts of its choices, or else values to suggest
-     * @param when {@code FIELD=VALUE} if the field applies only then; else empty. In a row, a field of that row
+     * @param when {@code FIELD=VALUE} if the field applies only then, or {@code FIELD=ONE|OTHER}; else empty. In a
+     *     row, a field of that row
+     * @param unit of a plain number in it; or empty
      */
-    public record Style(Kind kind, String help, List<String> words, String when) {
+    public record Style(Kind kind, String help, List<String> words, String when, String unit) {
         static final Style PLAIN = new Style(Kind.PLAIN, "", List.of(), "");
+
+        Style(Kind kind, String help, List<String> words, String when) {
+            this(kind, help, words, when, "");
+        }
+
+        /** @param values those of all fields, as {@code FIELD=VALUE} */
+        boolean applies(List<String> values) {
+            int start = when.indexOf('=') + 1;
+            return when.isEmpty()
+                    || Stream.of(when.substring(start).split("[|]", -1))
+                            .anyMatch(value -> values.contains(when.substring(0, start) + value));
+        }
     }
 
     public enum Kind {
@@ -41,7 +55,7 @@ public record Input(
         RARE,
         /** Shows all its choices side by side. */
         SWITCH,
-        /** Is followed by its next times. */
+        /** Is chosen in words, and followed by its next times. */
         SCHEDULE
     }
 
@@ -52,6 +66,9 @@ public record Input(
 
     /** A value as people read it. */
     public String word(String text) {
+        if (style.kind() == Kind.SCHEDULE) {
+            return ScheduleWords.of(text);
+        }
         if (style.words().size() == choices.size() && choices.contains(text)) {
             return style.words().get(choices.indexOf(text));
         }
@@ -92,8 +109,12 @@ public record Input(
      */
     public record Block(String id, String title, String note, String volume, List<Input> inputs, List<Rows> lists) {}
 
-    /** A part of the form that folds. Its id is its anchor. */
-    public record Section(String id, String title, String summary, List<Block> blocks) {
+    /**
+     * A part of the form that folds. Its id is its anchor.
+     *
+     * @param common whether most services need it
+     */
+    public record Section(String id, String title, String summary, boolean common, List<Block> blocks) {
         /** Also those of its rows, and of new rows. */
         public Stream<Input> inputs() {
             return blocks.stream()

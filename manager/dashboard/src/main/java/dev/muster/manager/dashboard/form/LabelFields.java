@@ -1,9 +1,12 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.SyntaxFailure;
+import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.Option;
+import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.ValueType;
+import dev.muster.api.label.VolumeLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class LabelFields {
     static final String OFF = "off";
-    private static final String ON = "on";
+    static final String ON = "on";
 
     private LabelFields() {}
 
@@ -25,6 +28,14 @@ public final class LabelFields {
         return of(label).stream()
                 .map(field -> field.input("", labels, "", false))
                 .toList();
+    }
+
+    /** The fields of a label in a form that shows these labels. */
+    static List<Field<Map<String, String>>> inForm(Label<?> label, Map<String, String> stored) {
+        if (label.equals(CanarySpec.LABEL)) {
+            return Presets.strategy(of(label), stored);
+        }
+        return label.equals(VolumeLabels.KEEP) ? Presets.retention(of(label)) : of(label);
     }
 
     static List<Field<Map<String, String>>> of(Label<?> label) {
@@ -86,7 +97,7 @@ public final class LabelFields {
                 (labels, text) -> with(labels, label.key(), checked(type, "value", text.strip(), label.defaultValue())),
                 new Input.Style(
                         type.equals(ValueType.CRON) ? Input.Kind.SCHEDULE : Input.Kind.WIDE,
-                        label.help(),
+                        label.equals(ScheduleOptions.TIMES) ? "" : label.help(),
                         type.suggestions(),
                         ""));
     }
@@ -105,7 +116,8 @@ public final class LabelFields {
                         option.rare() ? Input.Kind.RARE : Input.Kind.PLAIN,
                         option.help().replace("(repeatable)", "(use commas for several)"),
                         type.suggestions(),
-                        ""));
+                        "",
+                        option.unit()));
     }
 
     private static List<String> values(Option<?> option, String typed) {
@@ -136,7 +148,7 @@ public final class LabelFields {
     }
 
     /** An empty text removes the label. */
-    private static Map<String, String> with(Map<String, String> labels, String key, String text) {
+    static Map<String, String> with(Map<String, String> labels, String key, String text) {
         var after = new TreeMap<>(labels);
         after.compute(key, (_, _) -> text.isEmpty() ? null : text);
         return after;

@@ -9,6 +9,7 @@ import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,6 +20,10 @@ import java.util.stream.Stream;
  */
 record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNames) {
     private static final int MAX_VOLUMES = 20;
+
+    /** The sections that most services need. They come first. */
+    static final Set<String> COMMON =
+            Set.of("image", "environment", "secrets", "routes", "ports", "mounts", "backups", "scaling", "schedule");
 
     /** See {@link Input.Block}. */
     record Block(String id, String title, String note, String volume, List<Part> parts) {
@@ -61,37 +66,31 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
 
     List<Group> groups() {
         String hidden = creates ? "" : "Values are hidden. An empty field keeps its value.";
+        var schedule = block(
+                creates ? "This applies to jobs. The mode is under Container." : "",
+                declared(LabelTopic.SCHEDULE).parts());
         return Stream.of(
                         image(),
-                        group("routes", "Routes", "No routes", block(RouteTable.routes()), declared(LabelTopic.ROUTES)),
-                        release(),
-                        scaling(),
-                        group(
-                                "schedule",
-                                "Schedule",
-                                "No schedule",
-                                block(
-                                        creates ? "This applies to jobs. The mode is under Container." : "",
-                                        declared(LabelTopic.SCHEDULE).parts())),
-                        backups(),
-                        failover(),
                         group(
                                 "environment",
                                 "Environment",
                                 "No variables",
                                 block(hidden, List.of(Tables.environment()))),
                         group("secrets", "Secrets", "None", block(Tables.secrets())),
-                        group("configs", "Configs", "None", block(Tables.configs())),
+                        group("routes", "Routes", "No routes", block(RouteTable.routes()), declared(LabelTopic.ROUTES)),
                         group("ports", "Ports", "None published", block(Tables.ports())),
-                        group("networks", "Networks", "None", block(Tables.networks(networkNames))),
                         group("mounts", "Mounts", "None", block(Tables.mounts())),
+                        backups(),
+                        scaling(),
+                        group("schedule", "Schedule", "No schedule", schedule),
+                        release(),
+                        group("configs", "Configs", "None", block(Tables.configs())),
+                        group("networks", "Networks", "None", block(Tables.networks(networkNames))),
                         group(
                                 "resources",
                                 "Resources",
                                 "No limits",
-                                block(
-                                        "For each task. For example, 0.5 CPUs and 512M of memory.",
-                                        Settings.resources())),
+                                block("These apply to each task.", Settings.resources())),
                         placement(),
                         group(
                                 "health",
@@ -100,6 +99,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                                 block("", Settings.health()),
                                 declared(LabelTopic.HEALTH)),
                         group("restarts", "Restarts", "Always, after 5s", block("", Settings.restart())),
+                        failover(),
                         labels())
                 .filter(group -> !group.blocks().isEmpty())
                 .toList();
@@ -116,8 +116,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                         : List.of(image, new NewestImage()));
         parts.add(Settings.arguments()
                 .styled(Input.Kind.COMMAND, "Runs without a shell, after the entrypoint if there is one"));
-        parts.add(
-                Settings.entrypoint().styled(Input.Kind.COMMAND, "The program that gets the command as its arguments"));
+        parts.add(Settings.entrypoint().styled(Input.Kind.WIDE, "The program that gets the command as its arguments"));
         return group("image", "Container", "", block("", parts));
     }
 
@@ -194,7 +193,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
     }
 
     private Block declared(LabelTopic topic) {
-        return block("", DeclaredSettings.of(labelsOn(topic)));
+        return block("", DeclaredSettings.of(labelsOn(topic), spec));
     }
 
     /** A new service may still become a job. */

@@ -122,7 +122,12 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
         String summary = facts.isEmpty()
                 ? group.unset()
                 : String.join(" · ", facts.subList(0, Math.min(facts.size(), MAX_FACTS)));
-        return new Input.Section(group.id(), group.title(), summary + (facts.size() > MAX_FACTS ? " …" : ""), blocks);
+        return new Input.Section(
+                group.id(),
+                group.title(),
+                summary + (facts.size() > MAX_FACTS ? " …" : ""),
+                Layout.COMMON.contains(group.id()),
+                blocks);
     }
 
     /** What a block has that the same block of a blank spec has not. */
@@ -132,15 +137,16 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
                 .toList();
         List<String> facts = new ArrayList<>();
         for (Input input : block.inputs()) {
-            boolean applies = input.style().when().isEmpty()
-                    || values.contains(input.style().when());
-            if (applies
+            if (input.style().applies(values)
                     && !Settings.IN_PACE.contains(input.name())
                     && !input.value().isEmpty()
                     && (!blank.inputs().contains(input) || input.name().equals("replicas"))) {
                 String owner = facts.isEmpty() && !block.volume().isEmpty() ? block.volume() + ": " : "";
                 facts.add(owner
-                        + (input.style().kind() == Input.Kind.SWITCH ? "" : input.label() + " ")
+                        + (input.style().kind() == Input.Kind.SWITCH
+                                        || input.style().kind() == Input.Kind.SCHEDULE
+                                ? ""
+                                : input.label() + " ")
                         + input.word(input.value()));
             }
         }

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.ServiceSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
@@ -34,10 +35,23 @@ record Setting(Field<ServiceSpec> field, BiConsumer<Edit, String> command) imple
         return with(own -> own.styled(kind, help));
     }
 
+    Setting help(String help) {
+        return styled(field.style().kind(), help);
+    }
+
+    Setting withUnit(String unit) {
+        return with(own -> own.withUnit(unit));
+    }
+
+    Setting worded(Map<String, String> words) {
+        return with(own -> own.worded(words));
+    }
+
     @Override
     public void apply(Edit edit) {
         edit.take(field.name())
                 .filter(text -> field.isChanged(edit.before, text))
+                .map(field::complete)
                 .ifPresent(text -> {
                     ServiceSpec after = edit.write(field.name(), field, edit.spec, text);
                     if (!after.equals(edit.spec)) {

@@ -15,6 +15,7 @@ import dev.muster.stack.grammar.ShellWords;
 import dev.muster.stack.grammar.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The single values of a spec that the form can change. */
@@ -100,14 +101,19 @@ final class Settings {
     static Setting mode() {
         var modes = Vocabulary.SERVICE_MODE;
         return Setting.flag(
-                new Field<>("mode", "Mode", "", modes.words(), Replicas::mode, (before, word) -> {
-                    var spec = before.toBuilder();
-                    modes.find(word)
-                            .orElseThrow(() -> new SyntaxFailure("expected " + modes.choice()))
-                            .put(spec, Optional.empty(), Optional.empty());
-                    return spec.build();
-                }),
-                "replicated");
+                        new Field<>("mode", "Mode", "", modes.words(), Replicas::mode, (before, word) -> {
+                            var spec = before.toBuilder();
+                            modes.find(word)
+                                    .orElseThrow(() -> new SyntaxFailure("expected " + modes.choice()))
+                                    .put(spec, Optional.empty(), Optional.empty());
+                            return spec.build();
+                        }),
+                        "replicated")
+                .worded(Map.of(
+                        "replicated", "Service: keeps running",
+                        "global", "Service on every node",
+                        "replicated-job", "Job: runs once, or on a schedule",
+                        "global-job", "Job on every node"));
     }
 
     static boolean isGlobal(ServiceSpec spec) {
@@ -155,19 +161,20 @@ final class Settings {
         String limits = "task.resources.limits.";
         String reserved = "task.resources.reservations.";
         return List.of(
-                at(limits + "nano_cpus", Format.CPUS, "limit-cpu", "CPU limit", "no limit", "0"),
-                at(limits + "memory_bytes", Format.BYTES, "limit-memory", "Memory limit", "no limit", "0"),
-                at(reserved + "nano_cpus", Format.CPUS, "reserve-cpu", "Reserved CPUs", "none", "0"),
-                at(reserved + "memory_bytes", Format.BYTES, "reserve-memory", "Reserved memory", "none", "0"),
-                at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0"),
-                Setting.flag(
-                        Field.text(
-                                "gpus",
-                                "GPUs",
-                                "such as 1 to reserve, or all to share",
-                                Settings::gpus,
-                                Settings::withGpus),
-                        "none"));
+                at(limits + "nano_cpus", Format.CPUS, "limit-cpu", "CPU limit", "no limit", "0")
+                        .withUnit("cores")
+                        .help("A task is slowed down above it"),
+                at(limits + "memory_bytes", Format.BYTES, "limit-memory", "Memory limit", "no limit", "0")
+                        .help("Such as 512M or 2G. A task is killed above it"),
+                at(reserved + "nano_cpus", Format.CPUS, "reserve-cpu", "Reserved CPUs", "none", "0")
+                        .withUnit("cores")
+                        .help("A task goes only to a node with this much left"),
+                at(reserved + "memory_bytes", Format.BYTES, "reserve-memory", "Reserved memory", "none", "0")
+                        .help("The same for memory, such as 256M"),
+                at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0")
+                        .help("Threads count too"),
+                Setting.flag(Field.text("gpus", "GPUs", "none", Settings::gpus, Settings::withGpus), "none")
+                        .help("A number to reserve, or all to share them"));
     }
 
     static String gpus(ServiceSpec spec) {
@@ -195,11 +202,18 @@ final class Settings {
         return List.of(
                 healthSwitch(),
                 healthCommand().styled(Input.Kind.COMMAND, "Exit code 0 is healthy"),
-                health("interval", Format.TIME, "Interval", "30s"),
-                health("timeout", Format.TIME, "Timeout", "30s"),
-                health("retries", Format.SMALL_COUNT, "Retries", "3"),
-                health("start_period", Format.TIME, "Start period", "0s"),
-                health("start_interval", Format.TIME, "Start interval", "5s"));
+                health("interval", Format.TIME, "Interval", "30s")
+                        .withUnit("sec")
+                        .help("Between two checks"),
+                health("timeout", Format.TIME, "Timeout", "30s").withUnit("sec").help("A slower check fails"),
+                health("retries", Format.SMALL_COUNT, "Retries", "3")
+                        .help("Failures in a row that make a task unhealthy"),
+                health("start_period", Format.TIME, "Start period", "0s")
+                        .withUnit("sec")
+                        .help("Failures do not count while a task starts"),
+                health("start_interval", Format.TIME, "Start interval", "5s")
+                        .withUnit("sec")
+                        .help("Between two checks in the start period"));
     }
 
     private static Setting health(String name, Format format, String label, String hint) {
@@ -289,20 +303,34 @@ final class Settings {
         String policy = "task.restart.";
         var conditions = Format.of(Vocabulary.RESTART_CONDITION);
         return List.of(
-                at(policy + "condition", conditions, "restart-condition", "Restart condition", "", "any"),
-                at(policy + "delay", Format.TIME, "restart-delay", "Restart delay", "5s", "5s"),
-                at(policy + "max_attempts", Format.COUNT, "restart-max-attempts", "Attempts", "no limit", "0"),
-                at(policy + "window", Format.TIME, "restart-window", "Restart window", "all time", "0s"));
+                at(policy + "condition", conditions, "restart-condition", "Restart condition", "", "any")
+                        .worded(Map.of("any", "Always", "on-failure", "On failure", "none", "Never")),
+                at(policy + "delay", Format.TIME, "restart-delay", "Restart delay", "5s", "5s")
+                        .withUnit("sec")
+                        .help("Before the next task starts"),
+                at(policy + "max_attempts", Format.COUNT, "restart-max-attempts", "Attempts", "no limit", "0")
+                        .help("After these, the task stays down"),
+                at(policy + "window", Format.TIME, "restart-window", "Restart window", "all time", "0s")
+                        .withUnit("sec")
+                        .help("Only attempts within this time count"));
     }
 
     static List<Part> update() {
         return List.of(
                 update("parallelism", Format.COUNT, "Tasks at a time", "all", "0"),
-                update("delay", Format.TIME, "Update delay", "0s", "0s"),
-                update("order", Format.of(Vocabulary.UPDATE_ORDER), "Order", "", "stop-first"),
-                update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause"),
-                update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s"),
-                update("max_failure_ratio", Format.RATIO, "Max failure ratio", "0", "0"));
+                update("delay", Format.TIME, "Update delay", "0s", "0s")
+                        .withUnit("sec")
+                        .help("Before the next tasks are replaced"),
+                update("order", Format.of(Vocabulary.UPDATE_ORDER), "Order", "", "stop-first")
+                        .worded(Map.of("stop-first", "Stop first", "start-first", "Start first"))
+                        .help("Starting first avoids a gap, but both tasks run for a moment"),
+                update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause")
+                        .worded(Map.of("pause", "Pause", "continue", "Continue", "rollback", "Roll back")),
+                update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s")
+                        .withUnit("sec")
+                        .help("A task that ends within this time is a failure"),
+                update("max_failure_ratio", Format.RATIO, "Max failure ratio", "0", "0")
+                        .help("With 0.2, one in five tasks may fail"));
     }
 
     /** Such as {@code Rolling update, 1 at a time, 10s apart}. */

@@ -183,7 +183,8 @@ record Table<T>(
             String name = row + "." + column.field().name();
             var sent = stored && column.fixed() ? Optional.<String>empty() : edit.take(name);
             if (sent.isPresent() && column.field().isChanged(before, sent.get())) {
-                element = edit.write(name, column.field(), element, sent.get());
+                element =
+                        edit.write(name, column.field(), element, column.field().complete(sent.get()));
                 edit.changed
                         .computeIfAbsent(row, _ -> new ArrayList<>())
                         .add(sent.get().strip());

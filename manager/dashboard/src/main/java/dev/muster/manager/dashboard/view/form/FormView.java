@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A form with its plan beside it. Pure.
@@ -110,6 +111,16 @@ public record FormView(
     public List<Notice> noticesOf(String section) {
         return notices.stream()
                 .filter(notice -> notice.section().equals(section))
+                .toList();
+    }
+
+    /** The common sections, and then the others if there are any. */
+    public List<List<Input.Section>> panels() {
+        return Stream.of(true, false)
+                .map(common -> sections.stream()
+                        .filter(section -> section.common() == common)
+                        .toList())
+                .filter(panel -> !panel.isEmpty())
                 .toList();
     }
 
