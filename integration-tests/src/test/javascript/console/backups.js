@@ -1,6 +1,6 @@
 /** The stack's page leads to a backup target, a schedule and the first backup. */
 import { SCHEDULE } from "./file.js";
-import { dialog, fill, follow, main, press, review, save, search, step } from "./operator.js";
+import { dialog, everyDayAt, follow, main, press, review, save, search, step } from "./operator.js";
 import { BACKUP_TARGET, write } from "./world.js";
 
 step("the cluster gets a backup target, and shows its passwords once", async () => {
@@ -17,9 +17,10 @@ step("the cluster gets a backup target, and shows its passwords once", async () 
 step("the database gets a schedule, and a first backup", async () => {
   await search("myapp");
   await follow("Back up regularly");
-  await fill(main, { "Backup schedule": SCHEDULE });
+  const time = `${SCHEDULE.split(" ")[1].padStart(2, "0")}:00`;
+  await everyDayAt(main, time);
   await save("/volumes/myapp_db_data");
-  await main.getByText(`The schedule of its backups is ${SCHEDULE}`).waitFor();
+  await main.getByText(`Backup schedule: Every day at ${time}`).waitFor();
 
   await write("before the backup");
   await search("myapp");

@@ -4,14 +4,27 @@
 @param Frame frame
 @param VolumeView view
 !{var actions = view.actions();}
+!{var only = view.onlyLocation();}
 @template.frame(
   frame = frame,
   name = view.name(),
-  actions = actions.isEmpty() ? null : @`@template.fix(frame = frame, fix = actions.getFirst(), css = "primary")`,
-  menu = actions.size() < 2 ? null : @`
-    @for(var action : actions.subList(1, actions.size()))
+  actions = actions.isEmpty() ? null : @`
+    @for(var action : view.visibleActions())
+      @template.fix(frame = frame, fix = action, css = action.equals(actions.getFirst()) ? "primary" : null)
+    @endfor
+  `,
+  menu = view.menuActions().isEmpty() && only.isEmpty() ? null : @`
+    @for(var action : view.menuActions())
       @template.fix(frame = frame, fix = action)
     @endfor
+    @if(only.isPresent())
+      <hr>
+      <form data-path="/do/check-volume">
+        @template.fields(fields = only.get().fields())
+        @template.action(
+          frame = frame, role = UserRole.OPERATOR, text = "Remove…", css = "danger", blocked = only.get().obstacle())
+      </form>
+    @endif
   `,
   content = @`
     @for(var copies : view.copies())
@@ -63,15 +76,18 @@
                 </th>
                 <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
                 <td class="num wide">@if(!location.node().isRemoved())
-                  !{var blocked = location.node().mark().isTrouble() ? "The node does not respond" : "";}
+                  !{var blocked = location.obstacle();}
                   <form data-path="/do/volume-size">
                     @template.fields(fields = location.fields())
                     @template.action(frame = frame, role = UserRole.OPERATOR, text = "Size", blocked = blocked)
                   </form>
-                  <form data-path="/do/check-volume">
-                    @template.fields(fields = location.fields())
-                    @template.action(frame = frame, role = UserRole.OPERATOR, text = "Remove…", blocked = blocked)
-                  </form>
+                  @if(only.isEmpty())
+                    <form data-path="/do/check-volume">
+                      @template.fields(fields = location.fields())
+                      @template.action(
+                        frame = frame, role = UserRole.OPERATOR, text = "Remove…", css = "quiet", blocked = blocked)
+                    </form>
+                  @endif
                 @endif</td>
               </tr>
             @endfor

@@ -1,3 +1,4 @@
+@import dev.muster.manager.dashboard.form.ScheduleWords
 @import dev.muster.manager.dashboard.view.Query
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.volume.VolumeCopies
@@ -32,7 +33,7 @@
     @if(copies.schedule().isEmpty())
       <p class="muted">No backups are scheduled. <a href="${settings}">Back up regularly…</a></p>
     @else
-      <p>The schedule of its backups is <code>${copies.schedule()}</code>. <a href="${settings}">Change…</a></p>
+      <p>Backup schedule: ${ScheduleWords.of(copies.schedule())} (UTC). <a href="${settings}">Change…</a></p>
     @endif
     @if(hasActions)
       @template.fixes(frame = frame, fixes = copies.actions(), ranked = !copies.ways().isEmpty())
@@ -42,12 +43,17 @@
         <th>Backup</th>
         <th>Made on</th>
         <th class="num">Size</th>
+        <th><span class="sr-only">Action</span></th>
       `, rows = @`
         @for(var backup : copies.backups())
           <tr>
             <th scope="row">@template.clock(time = backup.at())</th>
             <td data-label="Made on">${backup.node()}</td>
             <td class="num" data-label="Size">${backup.size()}</td>
+            <td class="num">@if(may && copies.offers().restore())
+              <button class="plain" data-dialog="restore${copies.id().substring(name.length())}"
+                      data-backup="${backup.at().at().toString()}">Restore this…</button>
+            @endif</td>
           </tr>
         @endfor
       `)

@@ -48,7 +48,12 @@ public record VolumeView(
      * @param unused whether the node only has data of that name, while the volume's home is elsewhere
      * @param fields the fields that a form sends for it
      */
-    public record Location(VolumesView.Location node, boolean unused, Map<String, String> fields) {}
+    public record Location(VolumesView.Location node, boolean unused, Map<String, String> fields) {
+        /** Why the node cannot be asked; empty if it can. */
+        public String obstacle() {
+            return node.mark().isTrouble() ? "The node does not respond" : "";
+        }
+    }
 
     /** Empty if no node has such a volume, no service uses one, and there is no record of one. */
     public static Optional<VolumeView> of(PageModel model, String name) {
@@ -128,6 +133,27 @@ public record VolumeView(
     /** The actions at the head of the page. Several volumes of one name have theirs in their own sections. */
     public List<Fix> actions() {
         return copies.size() == 1 ? copies.getFirst().actions() : List.of();
+    }
+
+    /** The first action, and the restore. */
+    public List<Fix> visibleActions() {
+        var all = actions();
+        return all.stream()
+                .filter(action ->
+                        action.equals(all.getFirst()) || action.dialog().matches("restore(@.*)?"))
+                .toList();
+    }
+
+    public List<Fix> menuActions() {
+        var visible = visibleActions();
+        return actions().stream().filter(action -> !visible.contains(action)).toList();
+    }
+
+    /** The only place from which the data can be removed. Of several, each has the button in its row. */
+    public Optional<Location> onlyLocation() {
+        return locations.stream()
+                .findFirst()
+                .filter(only -> locations.size() == 1 && !only.node().isRemoved());
     }
 
     private static Location location(VolumesView.Row row, VolumesView.Location node, boolean unused) {
