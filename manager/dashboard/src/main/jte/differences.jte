@@ -1,16 +1,15 @@
 @import dev.muster.manager.dashboard.view.deploy.PlanView
 @import java.util.List
 @param List<PlanView.Field> fields
-<dl class="diff">
-  @for(var field : fields)
-    <dt>${field.name()}</dt>
+<dl class="diff in-words">
+  @for(var field : fields.stream().flatMap(one -> one.inWords().stream()).toList())
+    !{var parts = field.nameParts();}
+    <dt>${parts.getFirst()}@for(var part : parts.subList(1, parts.size()))<wbr>${part}@endfor</dt>
     <dd>
       @if(!field.before().isEmpty())
-        <del>${field.before()}</del>
+        <del>${field.before()}</del> →
       @endif
-      @if(!field.after().isEmpty())
-        → <ins>${field.after()}</ins>
-      @endif
+      <ins>${field.after().isEmpty() ? "removed" : field.after()}</ins>
     </dd>
   @endfor
 </dl>

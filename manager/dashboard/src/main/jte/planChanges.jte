@@ -12,16 +12,7 @@
           @if(change.created() || change.fields().isEmpty())
             ${change.does()}
           @endif
-          @if(change.created())
-            <dl class="diff">
-              @for(var field : change.fields())
-                <dt>${field.name()}</dt>
-                <dd><ins>${field.after()}</ins></dd>
-              @endfor
-            </dl>
-          @else
-            @template.differences(fields = change.fields())
-          @endif
+          @template.differences(fields = change.fields())
           @if(!change.restarts().isEmpty())
             <small>${change.restarts()} ${change.restarts().equals("1") ? "task restarts" : "tasks restart"}.</small>
           @endif

@@ -169,6 +169,7 @@ class DeploymentTest {
         fields.remove("variable.PASSWORD");
         assertThat(preview().lost()).containsExactly(new PlanView.Lost("PASSWORD", false, false));
         assertThat(preview().previewed()).isEmpty();
-        assertThat(preview().changes().getFirst().fields()).containsExactly(new PlanView.Field("A", "set", "empty"));
+        assertThat(preview().changes().getFirst().fields())
+                .containsExactly(new PlanView.Field("environment.A", "set", "empty"));
     }
 }

@@ -139,7 +139,7 @@ class ReleasePagesTest extends PagesScenario {
         assertThat(plan)
                 .contains(
                         "Roll web back to revision 1?",
-                        "deploy.labels.guard",
+                        "Service label guard",
                         "<del>on</del>",
                         "WORD",
                         "2 tasks restart, all at once")

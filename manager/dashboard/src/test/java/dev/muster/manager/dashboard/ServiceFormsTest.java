@@ -222,7 +222,8 @@ class ServiceFormsTest {
         post("rollback", Map.of());
         change(Map.of("env.new1.name", "LEVEL", "env.new1.value", "debug"));
         post("restart", Map.of());
-        assertThat(releases().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
+        assertThat(releases().revisions().get(1).fields())
+                .containsExactly(new Field("environment.LEVEL", "not set", "set"));
     }
 
     private List<String> failures() {

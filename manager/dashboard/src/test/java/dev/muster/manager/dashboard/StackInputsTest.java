@@ -214,7 +214,8 @@ class StackInputsTest {
         giveAll();
         deploy(plan());
         fields.put("unset.PASSWORD", "1");
-        assertThat(plan().changes().getFirst().fields()).containsExactly(new Field("PASSWORD", "set", "empty"));
+        assertThat(plan().changes().getFirst().fields())
+                .containsExactly(new Field("environment.PASSWORD", "set", "empty"));
         deploy(plan());
         assertThat(lastDeploy().getInputs().getVariablesMap()).containsOnlyKeys("TOKEN");
         fields.put("file", "services: {web: {image: nginx}}");

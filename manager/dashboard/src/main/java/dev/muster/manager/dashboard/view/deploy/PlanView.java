@@ -6,6 +6,7 @@ import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
+import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ObjectKey;
@@ -56,7 +57,19 @@ public record PlanView(
     }
 
     /** A field before and after; one of them is empty if the field is added or removed. */
-    public record Field(String name, String before, String after) {}
+    public record Field(String name, String before, String after) {
+        /** Its lines in the words of the forms. This comes after hiding, which looks for whole values. */
+        public List<Field> inWords() {
+            return DifferenceWords.of(name, before, after).stream()
+                    .map(line -> new Field(line.label(), line.before(), line.after()))
+                    .toList();
+        }
+
+        /** The parts of the name between which a line may break. */
+        public List<String> nameParts() {
+            return List.of(name.split("(?<=[./])(?=.)", -1));
+        }
+    }
 
     /**
      * A warning or an error.
@@ -228,7 +241,7 @@ public record PlanView(
     }
 
     public static Field field(FieldChange change) {
-        String name = change.getField().replaceFirst("^environment\\.", "");
+        String name = change.getField();
         if (!change.getHidden()
                 && change.getBefore().isEmpty()
                 && change.getAfter().isEmpty()) {
