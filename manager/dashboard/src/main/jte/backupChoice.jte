@@ -5,7 +5,7 @@
   <select name="at">
     @for(var backup : copies.backups())
       <option value="${backup.at().at().toString()}" selected="${backup.diverged()}">
-        ${backup.at().clock()} UTC, ${backup.diverged() ? "with the missing writes" : backup.size()}
+        ${backup.at().clock()}, ${backup.diverged() ? "with the missing writes" : backup.size()}
       </option>
     @endfor
   </select>

@@ -80,7 +80,7 @@
   @template.dialog(
     id = "promote" + suffix,
     path = "/do/promote-volume",
-    title = "Use the copy on " + standby.node() + ", and lose what was written after " + standby.at().clock() + " UTC?",
+    title = "Use the copy on " + standby.node() + ", and lose what was written after " + standby.at().clock() + "?",
     command = "muster volume promote " + (copies.offers().needsForce() ? "--force " : force) + copies.id(),
     button = "Fail over",
     fields = copies.offers().needsForce() ? Map.of("volume", copies.id(), "force", "true") : fields,
@@ -147,7 +147,7 @@
   @template.dialog(
     id = "old-" + at.toEpochMilli() + suffix,
     path = "/do/promote-volume",
-    title = "Use the old copy on " + old.node() + ", and lose what was written after " + old.at().clock() + " UTC?",
+    title = "Use the old copy on " + old.node() + ", and lose what was written after " + old.at().clock() + "?",
     command = "muster volume promote --force --at " + at + " " + copies.id(),
     button = "Replace the data",
     fields = Map.of("volume", copies.id(), "force", "true", "at", at.toString()),

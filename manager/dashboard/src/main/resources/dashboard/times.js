@@ -4,7 +4,7 @@
 
 /** A no-break space before the zone, which Age.java writes, tells it from users' text. Without a date, it is today in UTC. */
 const UTC = '\u00a0UTC';
-const UTC_TIME = /\b(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)(:\d\d)?\u00a0UTC(?: UTC)?/g;
+const UTC_TIME = /\b(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)(:\d\d)?\u00a0UTC/g;
 const VERBATIM = 'code, pre, textarea, [contenteditable], [data-lines]';
 
 /**

@@ -219,7 +219,7 @@ public record VolumeCopies(
                 operation.getId(),
                 Operations.title(model.state(), operation),
                 !ended ? Mark.RUN : operation.getStep() == StorageOperation.Step.DONE ? Mark.OK : Mark.BAD,
-                StorageOperations.status(operation, at -> model.age(at).clock() + " UTC"),
+                StorageOperations.status(operation, at -> model.age(at).clock()),
                 model.age(operation.getStepAt()),
                 !ended && !OperationStep.irreversible(operation));
     }
