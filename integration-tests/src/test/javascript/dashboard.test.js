@@ -301,7 +301,7 @@ test("a volume's data goes from its node, by its typed name", async () => {
   await page.getByRole("button", { name: "Size" }).click();
   await page.getByRole("heading", { name: /spare on node-\d has [\d.]+k?B/ }).waitFor();
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Remove…" }).click();
+  await choose(page, "Remove…");
   await page.getByLabel("Type the volume's name").fill("notes");
   await page.getByRole("button", { name: "Delete the data" }).click();
   await page.getByText("Nothing was removed").waitFor();

@@ -1,5 +1,4 @@
 /** The stack's page leads to a backup target, a schedule and the first backup. */
-import { SCHEDULE } from "./file.js";
 import { dialog, everyDayAt, follow, main, press, review, save, search, step } from "./operator.js";
 import { BACKUP_TARGET, write } from "./world.js";
 
@@ -17,7 +16,8 @@ step("the cluster gets a backup target, and shows its passwords once", async () 
 step("the database gets a schedule, and a first backup", async () => {
   await search("myapp");
   await follow("Back up regularly");
-  const time = `${SCHEDULE.split(" ")[1].padStart(2, "0")}:00`;
+  // Twelve hours from now, so that it never adds a backup to this test.
+  const time = `${String((new Date().getUTCHours() + 12) % 24).padStart(2, "0")}:00`;
   await everyDayAt(main, time);
   await save("/volumes/myapp_db_data");
   await main.getByText(`Backup schedule: Every day at ${time}`).waitFor();

@@ -1,6 +1,5 @@
 /** A release that answers with errors gets only as far as its canary. */
 import assert from "node:assert/strict";
-import { withAWrongDatabase, withTheFormsChanges } from "./file.js";
 import {
   eventually,
   follow,
@@ -18,8 +17,9 @@ import {
 import { messages, request, rows } from "./world.js";
 
 const file = main.getByLabel("File", { exact: true });
+const text = () => main.locator("#files [name=file]").inputValue();
 
-step("the api gets canaries, and the stack's file catches up with the forms", async () => {
+step("the api gets canaries, and the stack's file has all changes of the forms", async () => {
   await settingsOf("myapp_api");
   const release = await group("release");
   await release.getByRole("radio", { name: "Canary" }).check();
@@ -27,14 +27,16 @@ step("the api gets canaries, and the stack's file catches up with the forms", as
   await save("/services/myapp_api");
 
   await search("myapp");
-  await main.getByText("Changed manually since the last deploy").waitFor();
+  assert.equal(await main.locator("#unsaved").count(), 0);
   await follow("Change and deploy…");
-  await file.fill(withTheFormsChanges(await main.locator("#files [name=file]").inputValue()));
+  assert.match(await text(), /muster\.canary: .*traffic=80%/);
+  assert.match(await text(), /muster\.backup: /);
   await main.getByRole("heading", { name: "This changes nothing." }).waitFor();
 });
 
 step("a canary that answers with errors is rolled back, and the receiver is told", async () => {
-  await file.fill(withAWrongDatabase(await main.locator("#files [name=file]").inputValue()));
+  // The api then passes its health check, and answers each request for rows with 503.
+  await file.fill((await text()).replace("api:v2.0", "api:v2.0\n    environment: { DB_HOST: nowhere }"));
   await main.getByRole("heading", { name: /^This changes 1 object/ }).waitFor();
   await press("Deploy");
   await shown("/stacks/myapp");

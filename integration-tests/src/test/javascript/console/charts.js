@@ -10,5 +10,6 @@ step("the charts have the canary's errors, and the mark of its deploy", async ()
   const mark = charts.locator("footer [data-at]", { hasText: /deployed at .*, rolled back at / });
   const revision = await mark.getByRole("link").innerText();
   assert.match(revision, /^rev \d+$/);
-  await charts.locator(".plot").first().getByText(revision).waitFor();
+  // Of marks that are close together, only one shows its label.
+  await charts.locator(".plot").first().getByText(revision).waitFor({ state: "attached" });
 });
