@@ -45,6 +45,22 @@
     </dependencies>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <!-- The recipes that "New stack" offers are the files that the manual and the tests use. -->
+            <resource>
+                <directory>../../deploy/examples</directory>
+                <targetPath>recipes</targetPath>
+                <includes>
+                    <include>app/stack.yml</include>
+                    <include>etcd/stack.yml</include>
+                    <include>redis/stack.yml</include>
+                    <include>redis/member.sh</include>
+                </includes>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>gg.jte</groupId>

@@ -23,18 +23,8 @@
         </li>
       @endif
       @for(var step : steps)
-        <li>
-          <i class="mark ${step.done() ? "ok" : "off"}"></i>
-          <div><h3>${step.title()}</h3><p>${step.text()}</p></div>
-          <div class="actions">
-            @if(step.done())
-              <p>Done</p>
-            @else
-              !{var first = primary && !account && step.equals(steps.getFirst());}
-              @template.fix(frame = frame, fix = step.button(), css = first ? "fix primary" : "fix")
-            @endif
-          </div>
-        </li>
+        !{var first = primary && !account && step.equals(steps.getFirst());}
+        @template.setupStep(frame = frame, step = step, primary = first)
       @endfor
     </ol>
   </section>

@@ -9,7 +9,8 @@
   frame = frame,
   actions = @`
     @template.action(frame = frame, role = operator, text = "Follow a repository…", dialog = "follow")
-    @template.action(frame = frame, role = operator, text = "Deploy a stack file…", href = "/deploy", css = "primary")
+    @template.action(frame = frame, role = operator, text = "Deploy a stack file…", href = "/deploy")
+    @template.action(frame = frame, role = operator, text = "New stack…", href = "/recipes", css = "primary")
   `,
   menu = @`
     @template.action(frame = frame, role = operator, text = "Show a key for encrypted files…", dialog = "stack-key")

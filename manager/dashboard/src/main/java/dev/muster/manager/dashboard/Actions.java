@@ -34,13 +34,14 @@ final class Actions {
     private final Supplier<Control> control;
     private final Runnable changed;
 
-    private Actions(Router router, Supplier<Control> control, Runnable changed) {
+    /** @param changed runs after each action that is not a plan */
+    Actions(Router router, Supplier<Control> control, Runnable changed) {
         this.router = router;
         this.control = control;
         this.changed = changed;
     }
 
-    /** @param changed runs after each action that is not a plan */
+    /** Adds all actions that need only the calls. */
     static Router addTo(Router router, Supplier<Control> control, Runnable changed) {
         var actions = new Actions(router, control, changed);
         ServiceActions.addTo(actions);

@@ -82,7 +82,7 @@ public enum NavItem {
     boolean contains(String page) {
         return switch (page) {
             case "tasks", "create" -> this == SERVICES;
-            case "deploy" -> this == STACKS;
+            case "deploy", "recipes" -> this == STACKS;
             default -> address().equals("/" + page);
         };
     }

@@ -14,19 +14,11 @@ public record SetupStep(String title, String text, Fix button, boolean done) {
         return List.of(
                 new SetupStep(
                         "A stack",
-                        "A Compose file is enough.",
-                        new Fix("Deploy a stack…", "/deploy", "", UserRole.OPERATOR),
+                        "Start from a recipe, or from your own Compose file.",
+                        new Fix("New stack…", "/recipes", "", UserRole.OPERATOR),
                         false),
-                new SetupStep(
-                        "Certificates",
-                        "Each route gets one for HTTPS, and it is renewed automatically.",
-                        Fix.setting("Turn on certificates…", "certificates"),
-                        !RouteNodes.settings(state).getAcme().getEmail().isEmpty()),
-                new SetupStep(
-                        "Backups",
-                        "Volumes and the cluster's state are copied to a place outside the cluster.",
-                        Fix.SET_TARGET,
-                        StorageHealth.hasTarget(state)),
+                certificates(state),
+                backups(state),
                 new SetupStep(
                         "Notifications",
                         "You hear of a problem when it begins, and when it ends.",
@@ -40,5 +32,21 @@ public record SetupStep(String title, String text, Fix button, boolean done) {
                         "Tasks move to another node when theirs fails.",
                         Fix.ADD_NODE,
                         state.nodes().size() > 1));
+    }
+
+    public static SetupStep certificates(ClusterState state) {
+        return new SetupStep(
+                "Certificates",
+                "Each route gets one for HTTPS, and it is renewed automatically.",
+                Fix.setting("Turn on certificates…", "certificates"),
+                !RouteNodes.settings(state).getAcme().getEmail().isEmpty());
+    }
+
+    public static SetupStep backups(ClusterState state) {
+        return new SetupStep(
+                "Backups",
+                "Volumes and the cluster's state are copied to a place outside the cluster.",
+                Fix.SET_TARGET,
+                StorageHealth.hasTarget(state));
     }
 }
