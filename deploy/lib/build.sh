@@ -14,7 +14,7 @@ needs_build() {
     stamp=$tree/deploy/target/built-by-scripts
     [ "$(cat "$stamp" 2>/dev/null)" = "$(commit_name)" ] || return 0
     [ -n "$(find "$tree" -name target -prune -o -name .git -prune -o \
-        \( -path '*/src/main/*' -o -name pom.xml \) -newer "$stamp" -type f -print -quit)" ]
+        \( -path '*/src/main/*' -o -path '*/deploy/examples/*' -o -name pom.xml \) -newer "$stamp" -type f -print -quit)" ]
 }
 
 # The time of the commit that is built, in seconds since 1970; SOURCE_DATE_EPOCH if the caller has set it.
@@ -51,7 +51,7 @@ source_digest() { source_files | grep -zE "${1:-.}" | (cd "$(source_tree)" && xa
 modules() { (cd "$(source_tree)" && printf '%s\n' {*,*/*}/src/test/java | sed 's#/src/test/java$##'); }
 
 tests_stamp=$deploy/target/built-with-tests
-maven_inputs='/src/(main|test/(java|resources))/|pom[.]xml$|^[.]mvn/'
+maven_inputs='/src/(main|test/(java|resources))/|deploy/examples/|pom[.]xml$|^[.]mvn/'
 
 tests_are_built() {
     local module
