@@ -68,7 +68,7 @@ public final class YamlEditor {
                 : new Value.Sequence(value.at(), List.of(inner));
     }
 
-    /** @param entries a collection of the parent's kind */
+    /** The entries are a collection of the parent's kind. */
     private String append(Span parent, Value entries) {
         if (parent.style() == Style.FLOW) {
             String all = inline(entries, true);

@@ -150,7 +150,7 @@ public final class SecondFactors {
         });
     }
 
-    /** @param checked as {@link Users#confirmed} has returned it */
+    /** Needs a code, and the user as {@link Users#confirmed} has returned it. */
     public void turnOff(User checked, String code) {
         commit("TurnOffSecondFactor", (state, changes) -> {
             if (isRequired(state)) {

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 
 /** How a service differs from what its stack's files give. What a deploy fills in or keeps is no difference. Pure. */
 public record FileDifference(ServiceSpec inFile, ServiceSpec service) {
-    /** @param networkNames see {@link ServiceForm} */
+    /** The names of networks are as in {@link ServiceForm}. */
     public static FileDifference of(ServiceSpec inFile, ServiceSpec service, UnaryOperator<String> networkNames) {
         var written = asWritten(inFile, networkNames);
         var running = asWritten(service, networkNames);

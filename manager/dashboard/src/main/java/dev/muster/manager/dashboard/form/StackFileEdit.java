@@ -53,7 +53,7 @@ public final class StackFileEdit {
         return obstacle;
     }
 
-    /** @param inFile the service as the files give it now, which may differ from {@code before} */
+    /** Makes one change. {@code inFile} is the service as the files give it now, which may differ from {@code before}. */
     public void change(ServiceSpec inFile, ServiceSpec before, ServiceSpec after, UnaryOperator<String> networkNames) {
         String name = Names.of(after);
         var old = StackKeys.of(before, name, networkNames);

@@ -40,6 +40,7 @@ record SearchIndex(PageModel model, UserRole role) {
     private static final List<Hit> ACTIONS = List.of(
             action("Deploy a stack", "/deploy", NavItem.STACKS),
             action("Create a service", "/create", NavItem.SERVICES),
+            action("New stack", "/recipes", NavItem.STACKS),
             action("Create a scheduled job", "/create#schedule", NavItem.SERVICES)
                     .alsoFoundBy("cron"),
             action("Create a floating address", "/routes#addresses", NavItem.ROUTES),

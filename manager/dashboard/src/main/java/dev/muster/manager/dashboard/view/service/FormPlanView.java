@@ -42,6 +42,8 @@ public record FormPlanView(
     public record Planned(ServiceForm.Result form, PreparedChange.Plan plan) {}
 
     /**
+     * The change of a stored stack file.
+     *
      * @param lines none if no file changes
      * @param obstacle a clause that says why the file cannot change, if it was meant to
      */
