@@ -68,7 +68,7 @@ final class StackRecords {
             Stack read,
             List<StackFile> files,
             List<ServiceSpec> services) {
-        if (!read.equals(state.stacks().get(read.getId()))) {
+        if (!read.equals(state.stacks().getOrDefault(read.getId(), Stack.getDefaultInstance()))) {
             throw ControlFailure.precondition("somebody else has changed it just now");
         }
         var edited = new TreeMap<String, ServiceSpec>();
