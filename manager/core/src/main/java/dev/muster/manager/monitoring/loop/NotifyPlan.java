@@ -13,6 +13,7 @@ import dev.muster.manager.monitoring.health.Recovery;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.service.volume.FailingNodes;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +79,7 @@ final class NotifyPlan {
         seen.entrySet().removeIf(one -> !queue.containsOpen(one.getKey()) && isCalm(one.getValue(), now));
         for (var problem : health.problems()) {
             var key = Problems.key(problem);
-            if (!isNews(problem) && !queue.containsOpen(key)) {
+            if (!isNews(health.state(), problem) && !queue.containsOpen(key)) {
                 continue;
             }
             var report = report(problem, now);
@@ -86,7 +87,7 @@ final class NotifyPlan {
             var first = known == null || differs(known.as(), report) ? now : known.first();
             var failed = known == null || Problems.isFailing(problem) ? now : known.failed();
             seen.put(key, new Seen(report, first, now, failed));
-            if (!isNews(problem) || now.isBefore(first.plus(delay(health.state(), problem)))) {
+            if (!isNews(health.state(), problem) || now.isBefore(first.plus(delay(health.state(), problem)))) {
                 continue;
             }
             if (!queue.containsOpen(key) || differs(queue.getOpenOrThrow(key), report)) {
@@ -114,10 +115,12 @@ final class NotifyPlan {
         return !now.isBefore(seen.last().plus(CALM));
     }
 
-    /** The message about a lost node stands for its effects. */
-    private static boolean isNews(HealthProblem problem) {
+    /** The message about a lost node stands for its effects. Only another receiver can hear that one fails. */
+    private static boolean isNews(ClusterState state, HealthProblem problem) {
+        boolean several = state.cluster().stream()
+                .anyMatch(one -> ClusterSettings.receivers(one.getSpec()).size() > 1);
         return problem.getLostNode().isEmpty()
-                && problem.getTopic() != Topic.NOTIFICATIONS
+                && (several || problem.getTopic() != Topic.NOTIFICATIONS)
                 && problem.getReason().getCode() != Code.ON_REQUEST;
     }
 
@@ -127,7 +130,7 @@ final class NotifyPlan {
 
     private static Duration delay(ClusterState state, HealthProblem problem) {
         return switch (problem.getTopic()) {
-            case NODE, FIREWALL, NETWORK, SERVICE, SPREAD, SHARED_IMAGE, MANAGERS ->
+            case NODE, FIREWALL, NETWORK, SERVICE, SPREAD, SHARED_IMAGE, MANAGERS, NOTIFICATIONS ->
                 Problems.isFailing(problem) ? FAILING_DELAY : WARNING_DELAY;
             case FAILOVER -> Problems.isFailing(problem) ? FAILING_DELAY : FAILOVER_DELAY;
             // A node that comes back needs some rounds of pings to find itself fit.

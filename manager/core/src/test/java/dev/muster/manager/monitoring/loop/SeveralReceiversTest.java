@@ -145,6 +145,19 @@ class SeveralReceiversTest {
     }
 
     @Test
+    void theOthersHearOfOneThatKeepsFailingAndOfItsReturn() {
+        failing.add("a");
+        queue("first");
+        passes(300);
+        assertThat(got.get("b")).hasSize(2).last().asString().startsWith("The receiver a fails.");
+
+        failing.clear();
+        passes(900);
+
+        assertThat(got.get("b")).hasSize(3).last().asString().startsWith("Resolved: The receiver a");
+    }
+
+    @Test
     void oneThatHangsHoldsUpNoOther() {
         var health = new HealthCache(() -> UsageView.NOTHING, () -> fixture.now);
         var started = new ArrayList<Runnable>();
