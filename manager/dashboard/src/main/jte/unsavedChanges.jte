@@ -1,5 +1,4 @@
 @import dev.muster.manager.dashboard.view.stack.UnsavedChange
-@import dev.muster.manager.text.Words
 @import java.util.List
 @param List<UnsavedChange> changes
 @if(!changes.isEmpty())
@@ -8,12 +7,7 @@
     <div class="stack">
       @for(var change : changes)
         <p>
-          <i class="mark warn"></i> <a href="/services/${change.service()}">${change.service()}</a>
-          @if(change.fields().isEmpty())
-            <span class="muted">was changed after the last deploy</span>
-          @else
-            <span class="muted">differs in ${Words.few(change.fields())}</span>
-          @endif
+          <i class="mark warn"></i> <b>${change.service()}</b> <span class="muted">${change.text()}</span>
         </p>
         @if(!change.lines().isEmpty())
           @template.command(text = change.lines())

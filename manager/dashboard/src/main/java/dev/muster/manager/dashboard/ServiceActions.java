@@ -40,6 +40,7 @@ import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Actions on a service. One request. */
@@ -105,7 +106,17 @@ record ServiceActions(Calls calls) {
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(service.getSpec());
         request.getSpecBuilder().getReplicatedBuilder().setReplicas(form.number("replicas"));
-        return list(calls.preview(request.build()).consequences());
+        var effects =
+                new ArrayList<>(Effect.withTasks(calls.preview(request.build()).consequences()));
+        effects.addAll(file(service, request.getSpec()).effects());
+        return new Html(Pages.write(out -> JteconsequencesGenerated.render(out, null, effects)));
+    }
+
+    private StackFileChange file(Service before, ServiceSpec after) {
+        return new StackFileChange(
+                calls,
+                List.of(new StackFileChange.Update(before.getSpec(), after)),
+                ServiceFormActions.networkNames(calls, List.of(before.getSpec())));
     }
 
     private Done scale(Form form) {
@@ -128,10 +139,7 @@ record ServiceActions(Calls calls) {
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
-        var file = new StackFileChange(
-                calls,
-                List.of(new StackFileChange.Update(before.getSpec(), spec.build())),
-                ServiceFormActions.networkNames(calls, List.of(before.getSpec())));
+        var file = file(before, spec.build());
         var answer = update(form, spec.build());
         Service after = answer.getService();
         var back = FormFields.with(ServiceView.fields(after), "replicas", Long.toString(former));

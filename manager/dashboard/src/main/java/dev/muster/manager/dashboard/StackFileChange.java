@@ -7,6 +7,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.form.FileDifference;
 import dev.muster.manager.dashboard.form.StackFileEdit;
 import dev.muster.manager.dashboard.view.Stacks;
@@ -148,6 +149,17 @@ final class StackFileChange {
                                 one.files().get(one.index()).getText()),
                         ""))
                 .orElseGet(() -> new FormPlanView.File("", List.of(), obstacle));
+    }
+
+    /** For a dialog that has no room for the lines. */
+    List<Effect> effects() {
+        if (edited.isPresent()) {
+            return List.of(new Effect(shown().name() + " changes too.", false));
+        }
+        String cause = obstacle.isEmpty() ? "" : " Its file cannot be changed from here, because " + obstacle + ".";
+        return stack.isEmpty()
+                ? List.of()
+                : List.of(new Effect("The next deploy of " + stack + " will undo this." + cause, true));
     }
 
     /** Differs if the plan would show other lines. */

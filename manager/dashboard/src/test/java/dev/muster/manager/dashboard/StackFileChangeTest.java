@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
@@ -67,6 +68,7 @@ class StackFileChangeTest extends StackFileScenario {
     void theDialogsForScalingAndForTheImageChangeItToo() {
         deploy(FILE);
 
+        assertThat(post("plan-scale", ofWeb(Map.of("replicas", "3")))).contains("stack.yml changes too.");
         post("scale", ofWeb(Map.of("replicas", "3")));
         post("image", ofWeb(Map.of("image", "nginx:2")));
 
@@ -141,9 +143,11 @@ class StackFileChangeTest extends StackFileScenario {
         save(plan);
 
         assertThat(plan).contains("through an anchor");
+        assertThat(post("plan-scale", ofWeb(Map.of("replicas", "3")))).contains("will undo this", "through an anchor");
         assertThat(page("stacks/shop/deploy")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
         assertThat(page("stacks/shop")).contains(UNSAVED, "muster.route: shop.example.com,port=80");
-        deploy("services:\n  web: {image: 'nginx:1', deploy: {labels: [\"muster.route=shop.example.com,port=80\"]}}\n");
+        deploy(
+                "services:\n  web: {image: 'nginx:1', deploy: {labels: [\"muster.route=shop.example.com,port=80\"]}}\n  api: {image: 'nginx:1'}");
         assertThat(page("stacks/shop")).doesNotContain(UNSAVED);
     }
 
@@ -210,6 +214,17 @@ class StackFileChangeTest extends StackFileScenario {
 
         assertThat(file()).contains("muster.route").doesNotContain("team");
         assertThat(page("stacks/shop")).contains("differs in deploy.labels.team<", "team: blue");
+    }
+
+    @Test
+    void aServiceThatWasRemovedIsListed() {
+        deploy("services: {web: {image: a}, api: {image: a}}");
+
+        cluster.control
+                .services()
+                .remove(RemoveServiceRequest.newBuilder().setId("shop_api").build());
+
+        assertThat(page("stacks/shop")).containsPattern("shop_api</b>.*was removed, but is still in the file");
     }
 
     @Test

@@ -118,7 +118,8 @@ public final class StackLines {
                         NOWHERE,
                         list.stream().map(item -> value(item, comments)).toList());
             case StackKeys.Variable hidden -> {
-                comments.add("The value of " + hidden.name() + " is hidden here.");
+                comments.add("The value of " + hidden.name()
+                        + " is hidden here: put it in, or give it as a variable of the deploy.");
                 yield Value.Scalar.of(NOWHERE, "${" + hidden.name() + "}");
             }
             case String text -> Value.Scalar.of(NOWHERE, text.replace("$", "$$"));

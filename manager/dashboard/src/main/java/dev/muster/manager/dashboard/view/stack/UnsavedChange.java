@@ -11,18 +11,20 @@ import dev.muster.manager.dashboard.form.FileDifference;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * What a service has that its stack's files have not, so that the next deploy undoes it. Pure.
  *
- * @param fields their names; none if the deploy is older than the history of deploys
+ * @param text follows the service's name
  * @param lines for the file, as far as they are known
  */
-public record UnsavedChange(String service, List<String> fields, String lines) {
+public record UnsavedChange(String service, String text, String lines) {
     private static final int MAX_SERVICES = 100;
 
     public static List<UnsavedChange> of(ClusterState state, String name) {
@@ -46,12 +48,19 @@ public record UnsavedChange(String service, List<String> fields, String lines) {
                 var difference = FileDifference.of(inFile, service.getSpec(), id -> networkName(state, id));
                 var fields = difference.fields();
                 if (!fields.isEmpty()) {
-                    changes.add(new UnsavedChange(Names.of(service), fields, difference.lines()));
+                    changes.add(new UnsavedChange(
+                            Names.of(service), "differs in " + Words.few(fields), difference.lines()));
                 }
-            } else if (inFiles.isEmpty() && stack.hasMeta() && isChangedSince(state, stack, service)) {
-                changes.add(new UnsavedChange(Names.of(service), List.of(), ""));
+            } else if (!inFiles.isEmpty()) {
+                changes.add(new UnsavedChange(
+                        Names.of(service), "is not in the file: a deploy that prunes removes it", ""));
+            } else if (stack.hasMeta() && isChangedSince(state, stack, service)) {
+                changes.add(new UnsavedChange(Names.of(service), "was changed after the last deploy", ""));
             }
         }
+        var removed = new TreeSet<>(inFiles.keySet());
+        services.forEach(service -> removed.remove(Names.of(service)));
+        removed.forEach(gone -> changes.add(new UnsavedChange(gone, "was removed, but is still in the file", "")));
         return changes.subList(0, Math.min(changes.size(), MAX_SERVICES));
     }
 
