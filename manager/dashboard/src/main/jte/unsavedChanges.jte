@@ -1,4 +1,4 @@
-@import dev.muster.manager.dashboard.view.stack.UnsavedChange
+@import dev.muster.manager.dashboard.view.deploy.UnsavedChange
 @import java.util.List
 @param List<UnsavedChange> changes
 @if(!changes.isEmpty())

@@ -7,7 +7,6 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Summary;
-import dev.muster.manager.dashboard.view.stack.UnsavedChange;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.StackDeploys;
 import java.util.List;

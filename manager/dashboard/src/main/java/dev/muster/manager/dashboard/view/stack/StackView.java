@@ -15,6 +15,7 @@ import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.RouteTargets;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.dashboard.view.deploy.UnsavedChange;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;

@@ -1,4 +1,4 @@
-package dev.muster.manager.dashboard.view.stack;
+package dev.muster.manager.dashboard.view.deploy;
 
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Names;
