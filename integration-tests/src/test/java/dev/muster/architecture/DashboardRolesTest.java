@@ -35,6 +35,8 @@ class DashboardRolesTest {
 
         viewer /stacks /deploy /stacks/{name...}/deploy
         operator preview deploy remove-stack plan-stack-rollback roll-back-stack show-stack-key
+        viewer /recipes
+        operator plan-recipe deploy-recipe
         operator plan-follow follow-stack check-repository show-webhook unfollow-stack
 
         viewer /registries /images
@@ -58,8 +60,9 @@ class DashboardRolesTest {
         admin notifications heartbeat-url test-notification set-backup-target remove-backup-target back-up-state
 
         admin /users /audit add-user invite user-role sign-out remove-user
-        admin end-session revoke-client
+        admin end-session revoke-client reset-second-factor require-second-factor optional-second-factor
         viewer /account own-password end-own-session
+        viewer offer-second-factor own-second-factor turn-off-second-factor
         """;
 
     private static String name(Route route) {
