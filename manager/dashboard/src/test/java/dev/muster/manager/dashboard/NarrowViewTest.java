@@ -88,7 +88,7 @@ class NarrowViewTest {
     private static final String OBJECT_OF_SHOP = "(?s)<main.*(?<!There is no [a-z]{1,9} )shop(_|[.]yml|</a></th>)";
 
     /** They show no object of a stack. */
-    private static final Set<String> OTHER_PAGES = Set.of("account", "health", "{page...}");
+    private static final Set<String> OTHER_PAGES = Set.of("account", "health", "recipes", "{page...}");
 
     private static final String DIGEST = "sha256:" + "a".repeat(64);
 
