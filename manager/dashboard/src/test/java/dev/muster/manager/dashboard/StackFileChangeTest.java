@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
@@ -74,6 +75,25 @@ class StackFileChangeTest extends StackFileScenario {
 
         assertThat(file()).contains("    image: nginx:2 # stable\n", "    deploy:\n      replicas: 3\n");
         assertThat(preview(file()).changes()).isEmpty();
+    }
+
+    @Test
+    void aRollbackReturnsToWhatAFormHasSaved() {
+        deploy(FILE);
+        save(plan(ROUTE));
+        String withRoute = file();
+        var back = RollBackStackRequest.newBuilder().setName("shop");
+
+        cluster.control.stacks().rollBack(back.setTo(1).build());
+        assertThat(file()).isEqualTo(FILE);
+        assertThat(web().getSpec().getAnnotations().getLabelsMap()).doesNotContainKey("muster.route");
+        cluster.control.stacks().rollBack(back.setTo(2).build());
+
+        assertThat(file()).isEqualTo(withRoute);
+        assertThat(preview(withRoute).changes()).isEmpty();
+        assertThat(page("stacks/shop"))
+                .contains("Changed shop_web: deploy.labels.muster.route")
+                .doesNotContain(UNSAVED);
     }
 
     @Test

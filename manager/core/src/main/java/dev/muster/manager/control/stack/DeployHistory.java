@@ -11,6 +11,7 @@ import dev.muster.api.Names;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.StackCheck;
@@ -22,6 +23,7 @@ import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.StackDeploys;
 import dev.muster.manager.state.StateBounds;
 import dev.muster.manager.text.Words;
+import dev.muster.manager.text.difference.Differences;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +74,40 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
                 .filter(action -> action.getAction() != StackAction.Action.REMOVE)
                 .forEach(action -> deploy.addPayloads(payload(action.getKind(), action.getId(), action.getName())));
         changes.create(numbered(deploy, last.map(DeployRecord::getNumber).orElse(0L) + 1));
+    }
+
+    /** A form's change of these services and of the files counts as a deploy, so that a rollback can return to it. */
+    void addEdit(Stack sources, List<String> edited) {
+        var earlier = new ArrayList<>(StackDeploys.of(state, stack));
+        if (earlier.isEmpty()) {
+            return;
+        }
+        var last = DeployResults.last(state, earlier.getFirst(), changes.at());
+        earlier.set(0, last);
+        keep(earlier);
+        var deploy = DeployRecord.newBuilder()
+                .setSpec(last.getSpec())
+                .setSources(sources)
+                .setDismissed(last.getDismissed())
+                .addAllPayloads(last.getPayloadsList());
+        changes.actor().ifPresent(deploy::setActor);
+        last.getServicesList().stream()
+                .filter(part -> !edited.contains(part.getName()))
+                .forEach(deploy::addServices);
+        for (var spec : deploy.getSpecBuilder().getServicesBuilderList()) {
+            var name = spec.getAnnotations().getName();
+            var service = state.serviceNamed(name);
+            if (service.isPresent() && edited.contains(name)) {
+                var now = service.get().getSpec();
+                spec.clear().mergeFrom(now);
+                deploy.addServices(part(service.get(), Optional.empty()))
+                        .addChanges(describe(
+                                name,
+                                new Differences(id -> id, false)
+                                        .between(service.get().getPreviousSpec(), now)));
+            }
+        }
+        changes.create(numbered(deploy.addChanges("(by a form)"), last.getNumber() + 1));
     }
 
     private DeployRecord numbered(DeployRecord.Builder deploy, long number) {
@@ -152,13 +188,17 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
     private static String describe(StackAction action) {
         var name = (action.getKind() == Kind.KIND_SERVICE ? "" : ObjectKey.word(action.getKind()) + " ")
                 + action.getName();
-        var fields = action.getChangesList().stream().map(FieldChange::getField).toList();
         return switch (action.getAction()) {
             case CREATE -> "+" + name;
             case REMOVE -> "-" + name;
             case UPDATE, UNCHANGED, UNRECOGNIZED ->
-                action.getKind() == Kind.KIND_SERVICE && !fields.isEmpty() ? name + ": " + Words.few(fields) : name;
+                action.getKind() == Kind.KIND_SERVICE ? describe(name, action.getChangesList()) : name;
         };
+    }
+
+    private static String describe(String service, List<FieldChange> changed) {
+        var fields = changed.stream().map(FieldChange::getField).toList();
+        return fields.isEmpty() ? service : service + ": " + Words.few(fields);
     }
 
     /** Newest first, with the newest result as it is now, and without the confidential fields. */

@@ -288,11 +288,14 @@ public final class Stacks {
         return response.toBuilder().setPlan(plan.mergeFrom(response.getPlan())).build();
     }
 
-    /** Stores what a form has changed in the files. It deploys nothing. */
+    /** Stores what a form has changed in the files, and in the services just before. */
     public void saveFiles(KeptStack read, List<StackFile> files, List<ServiceSpec> services) {
-        transactions.commit(
-                "EditStackFile",
-                (state, changes) -> StackRecords.edit(state, changes, read.lastDeploy(), files, services));
+        transactions.commit("EditStackFile", (state, changes) -> {
+            var sources = StackRecords.edit(state, changes, read.lastDeploy(), files, services);
+            new DeployHistory(state, changes, sources.getId())
+                    .addEdit(sources, services.stream().map(Names::of).toList());
+            return sources;
+        });
     }
 
     public KeptStack kept(String stack) {
