@@ -302,6 +302,25 @@ class StackTest {
     }
 
     @Test
+    void aPersonIsAskedBeforeTheOnlyCopyOfAFileIsRemoved() {
+        var removed = message(
+                "only_copies: 'The only copy.' actions { action: REMOVE kind: KIND_SERVICE name: 's_web' }",
+                RemoveStackResponse.class);
+        daemon.raw(
+                ControlCalls.removeStack(),
+                request -> FakeDaemon.ok(
+                        "application/proto",
+                        (request.read(RemoveStackRequest.parser()).getAskFirst()
+                                        ? removed.toBuilder().clearActions().build()
+                                        : removed)
+                                .toByteArray()));
+
+        assertThat(daemon.onTerminal("stack rm s", "n").out()).isEqualTo("The only copy.\nRemove s? [y/N] ");
+        assertThat(daemon.onTerminal("stack rm s", "y").out()).endsWith("[y/N] Removing service s_web\n");
+        assertThat(run("stack rm s").out()).isEqualTo("Removing service s_web\n");
+    }
+
+    @Test
     void removeSaysWhatIsRemovedAndGoesOnAfterAnError() {
         services();
         daemon.on(

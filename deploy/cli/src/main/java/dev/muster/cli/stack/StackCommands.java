@@ -11,6 +11,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.TaskStates;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
@@ -173,7 +174,7 @@ public final class StackCommands {
     }
 
     private static Flags removeFlags() {
-        return new Flags().boolTrue("detach", 'd', "Do not wait for the tasks to stop");
+        return Consent.addTo(new Flags().boolTrue("detach", 'd', "Do not wait for the tasks to stop"));
     }
 
     private static void remove(Invocation invocation) {
@@ -194,9 +195,14 @@ public final class StackCommands {
     private static void remove(Invocation invocation, String stack) {
         var request = RemoveStackRequest.newBuilder()
                 .setShowsConsequences(true)
-                .setNamespace(stack)
-                .build();
-        var response = invocation.call(ControlCalls.removeStack(), request);
+                .setAskFirst(Consent.isNeeded(invocation))
+                .setNamespace(stack);
+        var response = invocation.call(ControlCalls.removeStack(), request.build());
+        if (request.getAskFirst() && response.getOnlyCopiesCount() > 0) {
+            Consent.require(invocation, response.getOnlyCopiesList(), "Remove " + stack + "?");
+            response = invocation.call(
+                    ControlCalls.removeStack(), request.clearAskFirst().build());
+        }
         if (response.getActionsCount() == 0) {
             invocation.warn("Nothing found in stack: " + stack);
         }

@@ -139,6 +139,22 @@ class RecipeActionsTest extends PagesScenario {
     }
 
     @Test
+    void aRemovalSaysFirstThatThePasswordIsDeleted() throws IOException {
+        deploy("app", "shop");
+        String warning = "It also deletes shop_db_password.";
+
+        var answer = control.stacks()
+                .remove(RemoveStackRequest.newBuilder()
+                        .setNamespace("shop")
+                        .setAskFirst(true)
+                        .build());
+
+        assertThat(answer.getOnlyCopiesList()).anyMatch(text -> text.startsWith(warning));
+        assertThat(password("shop_db_password")).isNotEmpty();
+        assertThat(page("stacks/shop")).contains(warning);
+    }
+
+    @Test
     void theVolumeOfARemovedStackDoesNotMeetANewPassword() throws IOException {
         var planned = planned("app", "shop");
         post("deploy-recipe", planned);

@@ -6,9 +6,9 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.NamedFile;
 import dev.muster.api.Secret;
 import dev.muster.api.Stack;
+import dev.muster.manager.consequence.OriginalFiles;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
 import java.util.Optional;
 
 /**
@@ -31,7 +31,7 @@ public final class KeptStack {
 
     /** Whether the stored files are the stack's only ones, because no user's directory or repository has them. */
     public boolean hasOriginals() {
-        return lastDeploy().getFromEditor() && FollowedStacks.named(state, name).isEmpty();
+        return OriginalFiles.areStored(state, name);
     }
 
     /** Whether the next deploy's variables and env files will be kept. */

@@ -16,6 +16,7 @@ import dev.muster.api.StackHistoryRequest;
 import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StackSpec;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.manager.consequence.OriginalFiles;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadUse;
@@ -194,6 +195,11 @@ public final class Stacks {
 
     public RemoveStackResponse remove(RemoveStackRequest request) {
         StackCheck.namespace(request.getNamespace());
+        var response = RemoveStackResponse.newBuilder()
+                .addAllOnlyCopies(OriginalFiles.lostByRemoval(transactions.read(), request.getNamespace()));
+        if (request.getAskFirst() && response.getOnlyCopiesCount() > 0) {
+            return response.build();
+        }
         var report = new ChangeReport(request.getShowsConsequences());
         var actions = transactions.reportingTo(report).commit("RemoveStack", (state, changes) -> {
             var removed = new ArrayList<StackAction>();
@@ -205,8 +211,7 @@ public final class Stacks {
             });
             return removed;
         });
-        return RemoveStackResponse.newBuilder()
-                .addAllActions(actions)
+        return response.addAllActions(actions)
                 .addAllConsequences(report.consequences())
                 .build();
     }

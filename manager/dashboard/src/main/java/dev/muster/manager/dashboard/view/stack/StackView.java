@@ -7,6 +7,7 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Kind;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
+import dev.muster.manager.consequence.OriginalFiles;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.FailoverRow;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A stack's page: its addresses, services, data and deploys. Pure.
@@ -122,7 +124,11 @@ public record StackView(
                         stack.getEditedCount() > 0,
                         reads ? stack.getFilesList() : List.of())),
                 UnsavedChange.of(state, name),
-                Effect.ofRemoval(state, services)));
+                Stream.concat(
+                                OriginalFiles.lostByRemoval(state, name).stream()
+                                        .map(text -> new Effect(text, true)),
+                                Effect.ofRemoval(state, services).stream())
+                        .toList()));
     }
 
     /** Selects the problems of the stack and of its parts. */
