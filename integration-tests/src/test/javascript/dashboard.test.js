@@ -139,10 +139,17 @@ test("a variable keeps its value, and a preview that is out of date is renewed",
   await colleague.getByLabel("Memory limit").fill("64M");
   await colleague.getByRole("button", { name: "Save 1 change" }).click();
   await colleague.getByText("shop_cart is changed.").waitFor();
+  await page.getByText("shop was changed or removed after you began this draft").waitFor();
+  await page.locator("#plan").getByText("64M").waitFor();
+
+  // A restart leaves the file alone, so only the deploy finds out.
+  await colleague.goto(`${site}/services/shop_cart`);
+  await choose(colleague, "Restart…");
+  await colleague.getByRole("button", { name: "Restart", exact: true }).click();
+  await colleague.locator(".toast", { hasText: "shop_cart" }).waitFor();
   await colleague.close();
   await deploy.click();
   await page.getByText("the stack shop was changed by root since the preview").waitFor();
-  await page.locator("#plan").getByText("64M").waitFor();
   await deploy.click();
   await page.waitForURL(/stacks\/shop$/);
 });
