@@ -50,6 +50,11 @@ public final class ReceiverHealth {
                 .reduce((first, next) -> first + "; " + next);
     }
 
+    static boolean works(Cluster cluster, String name) {
+        return ClusterSettings.receivers(cluster.getSpec()).contains(name)
+                && warning(cluster, name).isEmpty();
+    }
+
     private static Optional<String> warning(Cluster cluster, String name) {
         var queue = cluster.getNotifications();
         var error = NotificationQueue.progress(queue, name).getError();
@@ -70,7 +75,7 @@ public final class ReceiverHealth {
                                         Mark.WARN,
                                         NotificationQueue.progress(cluster.getNotifications(), name)
                                                 .getFailingSince(),
-                                        names.size() == 1 ? "The receiver of notifications" : "The receiver " + name,
+                                        names.size() == 1 ? "The receiver of notifications" : "Receiver " + name,
                                         "fails")
                                 .setWhy(Words.sentence(warning))
                                 .setFix("Check the receiver, or put another URL into the secret.")

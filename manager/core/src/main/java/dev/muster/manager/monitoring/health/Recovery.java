@@ -42,6 +42,7 @@ public final class Recovery {
                                         && loss.getObject().equals(one.getName())))
                         .isEmpty();
             case STANDBY -> volume.filter(one -> one.getPolicy().hasStandby()).isEmpty();
+            case NOTIFICATIONS -> state.cluster().stream().noneMatch(cluster -> ReceiverHealth.works(cluster, id));
             default -> false;
         };
     }

@@ -135,7 +135,7 @@ class SeveralReceiversTest {
         assertThat(ReceiverHealth.of(cluster()))
                 .extracting(HealthProblem::getName, HealthProblem::getWhy)
                 .containsExactly(tuple(
-                        "The receiver a",
+                        "Receiver a",
                         "Notifications are not delivered to the URL in secret a: it is broken (30 waiting)."));
         failing.clear();
         passes(2);
@@ -149,12 +149,24 @@ class SeveralReceiversTest {
         failing.add("a");
         queue("first");
         passes(300);
-        assertThat(got.get("b")).hasSize(2).last().asString().startsWith("The receiver a fails.");
+        assertThat(got.get("b")).hasSize(2).last().asString().startsWith("Receiver a fails.");
 
         failing.clear();
         passes(900);
 
-        assertThat(got.get("b")).hasSize(3).last().asString().startsWith("Resolved: The receiver a");
+        assertThat(got.get("b")).hasSize(3).last().asString().startsWith("Resolved: Receiver a");
+    }
+
+    @Test
+    void oneThatIsRemovedIsNotSaidToWorkAgain() {
+        failing.add("a");
+        queue("first");
+        passes(300);
+
+        set("b");
+        passes(900);
+
+        assertThat(got.get("b")).hasSize(2).last().asString().startsWith("Receiver a fails.");
     }
 
     @Test
