@@ -36,7 +36,11 @@ step("the api gets canaries, and the stack's file has all changes of the forms",
 
 step("a canary that answers with errors is rolled back, and the receiver is told", async () => {
   // The api then passes its health check, and answers each request for rows with 503.
-  await file.fill((await text()).replace("api:v2.0", "api:v2.0\n    environment: { DB_HOST: nowhere }"));
+  const changed = (await text()).replace("api:v2.0", "api:v2.0\n    environment: { DB_HOST: nowhere }");
+  // `fill` would replace only those lines of a long file that the editor has drawn.
+  await file.press("Control+a");
+  await file.page().keyboard.insertText(changed);
+  assert.equal(await text(), changed);
   await main.getByRole("heading", { name: /^This changes 1 object/ }).waitFor();
   await press("Deploy");
   await shown("/stacks/myapp");
