@@ -12,6 +12,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.TouchedPart;
 import java.time.Duration;
@@ -107,6 +108,7 @@ public final class AllocatorReconciler implements ControlLoop {
             }
             var ids = new TreeSet<>(waiting.keySet());
             ids.addAll(touched.everything() ? state.services().keySet() : touched.services());
+            touched.ids(Kind.KIND_NETWORK).forEach(network -> ids.addAll(withoutAddressIn(network)));
             for (var id : ids) {
                 state.service(id)
                         .filter(service -> !service.getPendingDelete())
@@ -114,7 +116,29 @@ public final class AllocatorReconciler implements ControlLoop {
             }
         }
 
+        private List<String> withoutAddressIn(String networkId) {
+            return state.servicesUsing(ObjectKey.network(networkId)).values().stream()
+                    .filter(service -> service.getEndpoint().getVirtualIpsList().stream()
+                            .noneMatch(vip -> vip.getNetworkId().equals(networkId)))
+                    .map(Service::getId)
+                    .toList();
+        }
+
+        /** Such a network gets its subnet or its error in this pass, which causes the next one. */
+        private boolean usesNewNetwork(Service service) {
+            return service.getSpec().getTask().getNetworksList().stream()
+                    .flatMap(config -> state.network(config.getTarget()).stream())
+                    .anyMatch(network -> AddressBook.isOverlay(network)
+                            && !AddressBook.hasSubnet(network)
+                            && !network.getPendingDelete()
+                            && network.getErr().isEmpty());
+        }
+
         private void service(Service service, List<Task> waiting) {
+            if (usesNewNetwork(service)) {
+                failed = true;
+                return;
+            }
             var changes = new ChangeSetBuilder(now, name());
             var target = endpoints.target(service);
             if (!target.equals(service.getEndpoint())) {

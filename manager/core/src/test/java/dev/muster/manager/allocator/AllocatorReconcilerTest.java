@@ -13,6 +13,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.VirtualIp;
+import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.service.placement.HostNetworks;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -103,6 +104,33 @@ class AllocatorReconcilerTest {
         assertThat(network("two").getErr()).isEmpty();
         assertThat(network("two").getIpam().getConfigs(0).getGateway()).isEqualTo("10.0.0.129");
         assertThat(cluster.tasks("web").getFirst().getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+    }
+
+    @Test
+    void aServiceThatComesWithItsNetworkIsNeverInTrouble() {
+        cluster.network("new");
+        cluster.create(Specs.on(Specs.replicated("web", 2), "new"));
+        cluster.create(Specs.on(Specs.replicated("idle", 0), "new"));
+        cluster.always(() -> assertThat(cluster.state().services().values())
+                .extracting(service -> ServiceHealth.of(cluster.state(), service, cluster.now())
+                        .reason())
+                .containsOnly(""));
+        cluster.run(Duration.ofSeconds(2));
+
+        assertThat(cluster.tasks("web"))
+                .extracting(task -> task.getStatus().getState())
+                .containsExactly(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING);
+        assertThat(cluster.service("idle").getEndpoint().getVirtualIpsList()).hasSize(1);
+    }
+
+    @Test
+    void aServiceSaysWhyTheNetworkThatCameWithItHasNoSubnet() {
+        cluster.network("one");
+        cluster.settle();
+        cluster.put(withSubnet("two", "10.0.0.128/25"));
+        cluster.create(Specs.on(Specs.replicated("idle", 0), "two"));
+        cluster.settle();
+        assertThat(cluster.service("idle").getEndpoint().getErr()).contains("overlaps with 10.0.0.0/24");
     }
 
     @Test
