@@ -13,6 +13,7 @@ import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.form.Sizes;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.settings.SettingsForm;
 import dev.muster.manager.dashboard.view.settings.SpecForms;
@@ -23,7 +24,6 @@ import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
-import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import java.util.List;
 import java.util.function.Function;
@@ -128,8 +128,8 @@ record SettingsActions(Calls calls) {
                 .setHttpPort(edit.parsed("http", SettingsActions::port))
                 .setHttpsPort(edit.parsed("https", SettingsActions::port))
                 .setDashboard(edit.text("dashboard-name"))
-                .setMaxHeaderBytes(
-                        edit.parsed("route-max-header-size", text -> text.isEmpty() ? 0L : ByteSize.parse(text)))
+                .setMaxHeaderBytes(edit.parsed(
+                        "route-max-header-size", text -> text.isEmpty() ? 0L : Sizes.parse(text, 16 << 10, "k")))
                 .clearConstraints()
                 .addAllConstraints(edit.lines("route-constraint"))
                 .clearProxyProtocol()

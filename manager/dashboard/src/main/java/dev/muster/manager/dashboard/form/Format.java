@@ -28,8 +28,7 @@ record Format(Function<Object, String> show, Function<String, Object> parse, Lis
     static final Format RATIO = free(Object::toString, Format::ratio);
     static final Format CPUS =
             free(cpus -> NanoCpus.format((Long) cpus), NanoCpus::parse).expecting("a number of CPUs, such as 0.5");
-    static final Format BYTES =
-            free(bytes -> ByteSize.format((Long) bytes), ByteSize::parse).expecting("a size, such as 512M or 2G");
+    static final Format MEMORY = free(bytes -> ByteSize.format((Long) bytes), text -> Sizes.parse(text, 4 << 20, "M"));
     static final Format TIME = free(
                     time -> DurationText.compact(Durations.duration((Duration) time)),
                     text -> Durations.of(GoDuration.parse(text)))

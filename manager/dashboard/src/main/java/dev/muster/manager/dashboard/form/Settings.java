@@ -164,12 +164,12 @@ final class Settings {
                 at(limits + "nano_cpus", Format.CPUS, "limit-cpu", "CPU limit", "no limit", "0")
                         .withUnit("cores")
                         .help("A task is slowed down above it"),
-                at(limits + "memory_bytes", Format.BYTES, "limit-memory", "Memory limit", "no limit", "0")
+                at(limits + "memory_bytes", Format.MEMORY, "limit-memory", "Memory limit", "no limit", "0")
                         .help("Such as 512M or 2G. A task is killed above it"),
                 at(reserved + "nano_cpus", Format.CPUS, "reserve-cpu", "Reserved CPUs", "none", "0")
                         .withUnit("cores")
                         .help("A task goes only to a node with this much left"),
-                at(reserved + "memory_bytes", Format.BYTES, "reserve-memory", "Reserved memory", "none", "0")
+                at(reserved + "memory_bytes", Format.MEMORY, "reserve-memory", "Reserved memory", "none", "0")
                         .help("The same for memory, such as 256M"),
                 at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0")
                         .help("Threads count too"),
