@@ -89,7 +89,9 @@ final class SpecFields {
         } else if (field.isRepeated() && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             ((List<?>) value).forEach(element -> element(path, field, (Message) element));
         } else if (field.isRepeated()) {
-            put(path, value.toString(), value, hidden);
+            var items = ((List<?>) value)
+                    .stream().map(String::valueOf).map(item -> item.contains(", ") ? '"' + item + '"' : item);
+            put(path, items.toList().toString(), value, hidden);
         } else if (value instanceof Message message && !(message instanceof Duration)) {
             parts(path, message);
         } else {

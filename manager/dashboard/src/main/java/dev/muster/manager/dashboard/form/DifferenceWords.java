@@ -1,15 +1,19 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.LetterCase;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.stack.convert.Namespace;
+import dev.muster.stack.grammar.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +25,11 @@ public final class DifferenceWords {
     private static final String LABELS = "deploy.labels.";
     private static final String MOUNTS = "volumes.";
     private static final String VOLUME_LABELS = "volume.labels.";
+
+    private static final Pattern KEY = Pattern.compile("(?<!\\S)[a-z_]+[.][^\\s,]+");
+
+    /** The keys whose values are lists of words, written as {@code [a, b]}. */
+    private static final Pattern COMMANDS = Pattern.compile("entrypoint|healthcheck[.]test|(\\w+[.]\\d+[.])?command");
 
     /** The fields of the forms, by their keys. */
     private static final Map<String, Field<?>> FIELDS = fields();
@@ -63,22 +72,34 @@ public final class DifferenceWords {
         Stream.of(Settings.health(), Settings.restart(), Settings.update(), Settings.resources())
                 .flatMap(List::stream)
                 .map(part -> ((Setting) part).field())
-                .forEach(field -> fields.put(key(field.name()), field));
+                .forEach(field -> fields.put(StackKeys.path(field), field));
         return Map.copyOf(fields);
     }
 
-    private static String key(String flag) {
-        return flag.replace('-', '_')
-                .replaceFirst("^health_", "healthcheck.")
-                .replaceFirst("^restart_", "deploy.restart_policy.")
-                .replaceFirst("^update_", "deploy.update_config.")
-                .replaceFirst("^limit_", "deploy.resources.limits.")
-                .replaceFirst("^reserve_", "deploy.resources.reservations.")
-                .replaceFirst("cpu$", "cpus");
+    /** Says the keys in a text such as {@code image, volumes./data and 2 more} in words, for the middle of a sentence. */
+    public static String names(String keys) {
+        return KEY.matcher(keys).replaceAll(found -> Matcher.quoteReplacement(inSentence(found.group())));
+    }
+
+    private static String inSentence(String key) {
+        if (key.startsWith(MOUNTS)) {
+            return "mount " + key.substring(MOUNTS.length());
+        }
+        Field<?> field = FIELDS.get(key);
+        String words = field == null
+                ? name(key)
+                : LetterCase.lower(title(key, field)).replace(":", "").replace("cpu", "CPU");
+        return field == null ? LetterCase.lower(words.substring(0, 1)) + words.substring(1) : words;
     }
 
     /** One line or more. An empty text stands for a value that is not set. */
     public static List<Change.Detail> of(String key, String before, String after) {
+        if (COMMANDS.matcher(key).matches()
+                && isPlainList(before)
+                && isPlainList(after)
+                && !command(before).equals(command(after))) {
+            return detail(key, command(before), command(after));
+        }
         if (key.startsWith(MOUNTS)) {
             return mount(key.substring(MOUNTS.length()), before, after);
         }
@@ -91,16 +112,40 @@ public final class DifferenceWords {
                 return lines;
             }
         }
+        return detail(key, before, after);
+    }
+
+    /** A word with a comma of its own is in quotes. Its end is not certain, so such a list stays as it is. */
+    private static boolean isPlainList(String text) {
+        return text.isEmpty()
+                || (text.startsWith("[") && text.endsWith("]") && !text.startsWith("[\"") && !text.contains(", \""));
+    }
+
+    private static String command(String list) {
+        if (list.isEmpty()) {
+            return "";
+        }
+        var words = List.of(list.substring(1, list.length() - 1).split(", ", -1));
+        return words.size() == 2 && words.getFirst().equals("CMD-SHELL")
+                ? words.getLast()
+                : ShellWords.join(
+                        words.size() > 1 && words.getFirst().equals("CMD") ? words.subList(1, words.size()) : words);
+    }
+
+    private static List<Change.Detail> detail(String key, String before, String after) {
         Field<?> field = FIELDS.get(key);
         if (field == null) {
             return List.of(new Change.Detail(name(key), before, after));
         }
         var input = new Input("", "", "", "", field.choices(), "", false, field.style());
-        String label = key.startsWith("healthcheck.")
+        return List.of(new Change.Detail(
+                title(key, field), input.word(before), after.isEmpty() ? field.unset() : input.word(after)));
+    }
+
+    private static String title(String key, Field<?> field) {
+        return key.startsWith("healthcheck.")
                 ? "Health check: " + field.label()
                 : key.startsWith("deploy.update_config.") ? "Update: " + field.label() : field.label();
-        return List.of(
-                new Change.Detail(label, input.word(before), after.isEmpty() ? field.unset() : input.word(after)));
     }
 
     private static String name(String key) {

@@ -229,14 +229,22 @@ final class StackKeys {
                 .forEach(part -> value(((Setting) part).field()));
     }
 
+    /** The field's key in a service. It has no dot unless it is one of {@link #PATHS}. */
+    static String path(Field<?> field) {
+        String name = field.name();
+        String prefix = name.substring(0, name.indexOf('-') + 1);
+        return (PATHS.getOrDefault(prefix, prefix) + name.substring(prefix.length()))
+                .replace('-', '_')
+                .replaceFirst("cpu$", "cpus");
+    }
+
     private void value(Field<ServiceSpec> field) {
-        String prefix = field.name().substring(0, field.name().indexOf('-') + 1);
-        String key = field.name().substring(prefix.length()).replace('-', '_').replace("cpu", "cpus");
+        String path = path(field);
+        String key = path.substring(path.lastIndexOf('.') + 1);
         String text = field.read().apply(spec);
-        if (!PATHS.containsKey(prefix) || key.equals("cmd")) {
+        if (path.equals(key) || key.equals("cmd")) {
             return;
         }
-        String path = PATHS.get(prefix) + key;
         if (key.equals("parallelism")) {
             // Without the key, one task is replaced at a time.
             part(part(service, "deploy"), "update_config")

@@ -83,4 +83,21 @@ class DifferenceWordsTest {
                         "data: Backup schedule | Every day at 03:30 | none",
                         "data: Backups to keep | 7 daily, 2 last | 24 hourly, 7 daily, 4 weekly, 6 monthly");
     }
+
+    @Test
+    void commandsAreWrittenAsInTheForms() throws TextFormat.ParseException {
+        assertThat(lines("task { container { args: ['sleep', '1'] } }", """
+                task { container { args: ['sh', '-c', 'echo a'] healthcheck { test: ['CMD-SHELL', 'curl -f x'] } } }"""))
+                .containsExactly("Command | sleep 1 | sh -c 'echo a'", "Health command |  | curl -f x");
+        assertThat(lines("", "task { container { args: ['echo', 'a, b'] } }"))
+                .containsExactly("Command |  | [echo, \"a, b\"]");
+    }
+
+    @Test
+    void aListOfKeysIsSaidInWords() {
+        assertThat(DifferenceWords.names("environment.DB, volumes./var/$x, deploy.resources.limits.cpus and 2 more"))
+                .isEqualTo("variable DB, mount /var/$x, CPU limit and 2 more");
+        assertThat(DifferenceWords.names("image and deploy.update_config.order"))
+                .isEqualTo("image and update order");
+    }
 }

@@ -8,6 +8,7 @@ import dev.muster.api.FollowCalls;
 import dev.muster.api.Kind;
 import dev.muster.api.ReleaseText;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
@@ -99,6 +100,7 @@ public record DeployRow(
                 all.stream().filter(change -> change.matches("\\d+ more|\\(.*")).toList();
         var changed = all.stream()
                 .filter(change -> !change.matches("[+-].*") && !remarks.contains(change))
+                .map(DeployRow::inWords)
                 .toList();
         objects(all, "+").ifPresent(objects -> sentences.add("Created " + objects));
         if (!changed.isEmpty()) {
@@ -107,6 +109,12 @@ public record DeployRow(
         objects(all, "-").ifPresent(objects -> sentences.add("Removed " + objects));
         remarks.forEach(remark -> sentences.add(remark.endsWith(" more") ? "And " + remark : remark));
         return sentences.isEmpty() ? "No change" : String.join(". ", sentences);
+    }
+
+    /** A service is recorded as {@code NAME: KEYS}. */
+    private static String inWords(String change) {
+        String[] parts = change.split(": ", 2);
+        return parts.length == 1 ? change : parts[0] + ": " + DifferenceWords.names(parts[1]);
     }
 
     /** The objects that are recorded as {@code +SERVICE} or {@code +KIND NAME}: named if they are few, else counted. */
