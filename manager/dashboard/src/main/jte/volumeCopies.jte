@@ -16,7 +16,12 @@
   <div class="stack">
     @if(copies.standby().isPresent() && !copies.old().contains(copies.standby().get()))
       !{var standby = copies.standby().get();}
-      <p>${standby.node()} has a standby copy from @template.age(age = standby.at()) ago.</p>
+      <p>
+        ${standby.node()} has a standby copy from @template.age(age = standby.at()) ago.
+        @if(!copies.standbyUpdated())
+          <b>It is no longer updated.</b> <a href="${settings}">Settings…</a>
+        @endif
+      </p>
     @endif
     @for(var old : copies.old())
       <p>

@@ -193,6 +193,7 @@ public final class BackupStatus {
                         .isEmpty()) {
             row.addNotes("there is no standby copy yet");
         }
+        newest.noLongerUpdated().ifPresent(_ -> row.addNotes("the standby copy is no longer updated"));
         DeletedVolumes.earlierData(state, volume).forEach(row::addNotes);
         if (!newest.backup().equals(newest.ownBackup())) {
             row.addNotes("only its earlier data has a backup. " + DeletedVolumes.restore(newest));

@@ -115,6 +115,12 @@ public record NewestCopy(
         return standby.filter(this::isAsNewAsBackup).isPresent();
     }
 
+    /** The standby copy, if no label asks for new ones any more. */
+    public Optional<StandbyCopy> noLongerUpdated() {
+        return standby.filter(
+                copy -> copy.getAside().isEmpty() && !volume.getPolicy().hasStandby());
+    }
+
     /** Whether the standby copy is the newest, and can be reached. */
     public boolean isUsableStandby() {
         return isStandby() && CopyList.isReachable(state, standby.orElseThrow());

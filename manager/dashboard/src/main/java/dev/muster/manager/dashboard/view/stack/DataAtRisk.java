@@ -48,7 +48,7 @@ public record DataAtRisk(
 
     /** The losses say these in a few words, and the page's problems give the reasons. */
     private static final Pattern IN_LOSSES =
-            Pattern.compile("(backup|standby copy) (failed|overdue)|there is no standby");
+            Pattern.compile("(backup|standby copy) (failed|overdue)|there is no standby|the standby copy is no longer");
 
     /**
      * What one kind of accident would cost.
@@ -58,8 +58,11 @@ public record DataAtRisk(
      */
     public record Loss(Mark mark, String amount, String copy, boolean planned) {
         Loss with(boolean failed, boolean overdue) {
-            var trouble = failed ? " The last attempt failed." : overdue ? " The next is overdue." : "";
-            return new Loss(mark, amount, copy + trouble, planned);
+            return and(failed ? " The last attempt failed." : overdue ? " The next is overdue." : "");
+        }
+
+        Loss and(String more) {
+            return new Loss(mark, amount, copy + more, planned);
         }
     }
 
@@ -107,11 +110,13 @@ public record DataAtRisk(
                         writes(backup.getAt(), end),
                         "Backup from " + model.age(backup.getAt()).minute() + "." + next(model, volume),
                         scheduled))
-                .orElseGet(() -> new Loss(
-                        Mark.WARN,
-                        "Everything",
-                        target ? "No backup." + next(model, volume) : "No backup target.",
-                        scheduled));
+                .orElseGet(() -> target && scheduled && !late && volume.hasBackupDueAt()
+                        ? beforeFirstBackup(model, status, volume)
+                        : new Loss(
+                                Mark.WARN,
+                                "Everything",
+                                target ? "No backup." + next(model, volume) : "No backup target.",
+                                scheduled));
         Loss nodeFails = newest.standby()
                 .filter(_ -> newest.isUsableStandby())
                 .map(copy -> new Loss(
@@ -123,11 +128,14 @@ public record DataAtRisk(
                         standby))
                 .orElseGet(() -> new Loss(damaged.mark(), damaged.amount(), withoutStandby(newest, status), standby));
         boolean standbyLate = VolumePolicies.standbyLate(volume, model.now());
+        String stale = newest.noLongerUpdated()
+                .map(copy -> " That copy is " + model.age(copy.getAt()).span() + " old, and no longer updated.")
+                .orElse("");
         return new DataAtRisk(
                 status.getName(),
                 status.getName().matches("[\\w.-]+") ? "/volumes/" + status.getName() : "",
                 status.getNode(),
-                nodeFails.with(volume.hasStandbyFailure(), standbyLate),
+                nodeFails.with(volume.hasStandbyFailure(), standbyLate).and(stale),
                 damaged.with(volume.hasBackupFailure(), target && VolumePolicies.overdue(volume, model.now())),
                 Stream.concat(
                                 status.getProblemsList().stream(),
@@ -148,9 +156,18 @@ public record DataAtRisk(
                 !target);
     }
 
+    private static Loss beforeFirstBackup(PageModel model, CopyStatus status, Volume volume) {
+        Age due = model.age(volume.getBackupDueAt());
+        return new Loss(
+                status.getProblemsCount() == 0 ? Mark.NEUTRAL : Mark.WARN,
+                "Everything",
+                "The first backup is due " + (due.at().isAfter(model.now()) ? "at " + due.minute() : "now") + ".",
+                true);
+    }
+
     private static String withoutStandby(NewestCopy newest, CopyStatus status) {
         if (newest.standby().isEmpty()) {
-            return "No standby copy.";
+            return newest.volume().getPolicy().hasStandby() ? "No standby copy yet." : "No standby copy.";
         }
         return newest.isStandby()
                 ? "The standby copy is on " + status.getOtherNode() + "."

@@ -59,6 +59,7 @@ public record VolumeCopies(
         boolean live,
         List<Backup> backups,
         Optional<Standby> standby,
+        boolean standbyUpdated,
         List<Standby> old,
         List<VolumeWay> ways,
         List<Operation> operations,
@@ -176,6 +177,7 @@ public record VolumeCopies(
                                 one.getAt().equals(volume.getDivergence().getBackupAt())))
                         .toList(),
                 Standby.of(model, volume),
+                volume.getPolicy().hasStandby(),
                 CopyList.existing(state, volume).stream()
                         .filter(copy -> !copy.getAside().isEmpty())
                         .map(copy -> Standby.of(model, copy))

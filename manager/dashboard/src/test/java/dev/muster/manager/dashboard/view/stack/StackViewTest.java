@@ -25,10 +25,12 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.storage.BackupStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StackViewTest {
@@ -142,32 +144,29 @@ class StackViewTest {
     @Test
     void aDeploySaysInWordsWhatItChanged() {
         var deploy = DeployRecord.newBuilder()
-                .addAllChanges(
-                        List.of("+network a", "+network b", "+config c", "+api", "web: image", "-old", "4 more"));
+                .addAllChanges(List.of(
+                        "+network a",
+                        "+network b",
+                        "+config c",
+                        "+api",
+                        "web: image and volumes./d",
+                        "-old",
+                        "4 more"));
 
         assertThat(DeployRow.of(model(Map.of()), deploy.build()).changes())
-                .isEqualTo("Created 1 service, 2 networks and 1 config. Changed web: image. Removed old. And 4 more");
+                .isEqualTo(
+                        "Created 1 service, 2 networks and 1 config. Changed web: image and mount /d. Removed old. And 4 more");
         assertThat(DeployRow.of(model(Map.of()), deploy.clearChanges().build()).changes())
                 .isEqualTo("No change");
     }
 
     @Test
     void aFailedCopyShowsInTheListAndUnderItsOwnLoss() {
-        var spec = web("v1");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data");
-        deploy(spec);
+        var volume = deployVolume();
         assertThat(StacksView.of(model(Map.of()), new Query(new TreeMap<>()))
                         .summary()
                         .mark())
                 .isEqualTo(Mark.OK);
-        String home = view().data().getFirst().node();
-        var volume =
-                Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);
         var failure =
                 StorageFailure.newBuilder().setAt(Timestamps.of(cluster.now())).setMessage("no space");
         cluster.put(volume.setStandbyFailure(failure).build());
@@ -190,20 +189,10 @@ class StackViewTest {
 
     @Test
     void theLossIsTheAgeOfTheNewestUsableCopy() {
-        var spec = web("v1");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data");
-        deploy(spec);
+        var volume = deployVolume();
         assertThat(losses()).containsExactly("Everything", "Everything");
 
-        String home = view().data().getFirst().node();
-        var volume =
-                Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);
-        String other = home.equals("node1") ? "node2" : "node1";
+        String other = volume.getHome().equals("node1") ? "node2" : "node1";
         volume.getStandbyBuilder()
                 .setNodeId(other)
                 .setAt(Timestamps.of(cluster.now().minusSeconds(40)));
@@ -221,5 +210,59 @@ class StackViewTest {
             return node;
         });
         assertThat(losses()).containsExactly("30 min of writes", "30 min of writes");
+    }
+
+    /** Deploys a service with a volume, and returns a record for it. */
+    private Volume.Builder deployVolume() {
+        var spec = web("v1");
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource("data")
+                .setTarget("/data");
+        deploy(spec);
+        String home = view().data().getFirst().node();
+        return Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);
+    }
+
+    @Test
+    void aFirstBackupIsNoTroubleUntilItIsOverdue() {
+        var volume = deployVolume().setBackupDueAt(Timestamps.of(Simulation.START.plusSeconds(1800)));
+        volume.getPolicyBuilder().setSchedule("30 * * * *");
+        cluster.replace(cluster.state().cluster().orElseThrow().toBuilder()
+                .setBackupTarget(BackupTarget.getDefaultInstance())
+                .build());
+        cluster.put(volume.build());
+
+        assertThat(Stream.of(29, 31, 91).map(minutes -> {
+                    cluster.setClock(Simulation.START.plus(Duration.ofMinutes(minutes)));
+                    return view().data().getFirst().damaged();
+                }))
+                .extracting(DataAtRisk.Loss::mark, DataAtRisk.Loss::copy)
+                .containsExactly(
+                        tuple(Mark.NEUTRAL, "The first backup is due at 00:30\u00a0UTC."),
+                        tuple(Mark.NEUTRAL, "The first backup is due now."),
+                        tuple(Mark.WARN, "No backup. The next is overdue."));
+    }
+
+    @Test
+    void aStandbyCopyWithoutItsLabelIsNoLongerUpdated() {
+        var volume = deployVolume();
+        volume.getStandbyBuilder()
+                .setNodeId(volume.getHome().equals("node1") ? "node2" : "node1")
+                .setAt(Timestamps.of(cluster.now().minusSeconds(40)));
+        cluster.put(volume.build());
+
+        var data = view().data().getFirst();
+        assertThat(data.nodeFails().copy()).endsWith(". That copy is 40 s old, and no longer updated.");
+        assertThat(data.notes()).isEmpty();
+        assertThat(BackupStatus.of(cluster.state(), cluster.now()).getVolumes(0).getNotesList())
+                .containsExactly("the standby copy is no longer updated");
+
+        var updated = cluster.state().volumes().get("data").toBuilder();
+        updated.getPolicyBuilder().getStandbyBuilder().setSeconds(60);
+        cluster.replace(updated.build());
+        assertThat(view().data().getFirst().nodeFails().copy()).matches("Standby copy on node.[.]");
     }
 }
