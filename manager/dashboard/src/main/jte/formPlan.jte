@@ -1,3 +1,4 @@
+@import dev.muster.manager.dashboard.form.StackFileEdit
 @import dev.muster.manager.dashboard.view.Query
 @import dev.muster.manager.dashboard.view.service.FormPlanView
 @param FormPlanView plan
@@ -36,7 +37,11 @@
       @if(!plan.file().obstacle().isEmpty())
         The form cannot change its file, because ${plan.file().obstacle()}.
       @endif
-      To keep it, make the changes below in
+      To keep it,
+      @if(!plan.file().variables().isEmpty())
+        change ${StackFileEdit.named(plan.file().variables())} in that deploy, or
+      @endif
+      make the changes below in
       <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
     </p>
   @endfor

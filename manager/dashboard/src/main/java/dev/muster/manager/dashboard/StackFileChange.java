@@ -39,6 +39,7 @@ final class StackFileChange {
     private final String stack;
     private Optional<Edited> edited = Optional.empty();
     private String obstacle = "";
+    private List<String> variables = List.of();
 
     StackFileChange(Calls calls, List<Update> all, UnaryOperator<String> networkNames) {
         this.calls = calls;
@@ -81,9 +82,13 @@ final class StackFileChange {
                         updates.stream().map(one -> service(after.get(), one)).toList();
                 edited = Optional.of(new Edited(kept, index, changed, services));
             }
-            obstacle = edit.obstacle().isEmpty()
-                    ? "an edit there would change more or less than this form does"
-                    : edit.obstacle();
+            // The variable of a later file is the one that counts.
+            if (variables.isEmpty()) {
+                variables = edit.variables();
+                obstacle = edit.obstacle().isEmpty()
+                        ? "an edit there would change more or less than this form does"
+                        : edit.obstacle();
+            }
         }
     }
 
@@ -147,8 +152,9 @@ final class StackFileChange {
                         LineDifference.between(
                                 one.kept().lastDeploy().getFiles(one.index()).getText(),
                                 one.files().get(one.index()).getText()),
-                        ""))
-                .orElseGet(() -> new FormPlanView.File("", List.of(), obstacle));
+                        "",
+                        List.of()))
+                .orElseGet(() -> new FormPlanView.File("", List.of(), obstacle, variables));
     }
 
     /** For a dialog that has no room for the lines. */

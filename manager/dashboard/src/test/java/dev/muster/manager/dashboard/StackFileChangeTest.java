@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.manager.dashboard.form.StackFileEdit;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A form changes the stack's file too, or the lines that the file lacks stay visible. */
 class StackFileChangeTest extends StackFileScenario {
@@ -149,9 +152,33 @@ class StackFileChangeTest extends StackFileScenario {
         assertThat(plan).contains("will undo this", "it takes this from the variable PASSWORD");
         assertThat(save(plan)).contains("the file of shop is not changed");
         assertThat(file()).isEqualTo(FILE);
+        assertThat(page("stacks/shop")).contains(UNSAVED, "variable PASSWORD").doesNotContain("swordfish", "hunter22");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{DB: '${PASSWORD}'}", "['DB=${PASSWORD}']"})
+    void theAdviceNamesTheVariableOfTheFile(String environment) {
+        deploy("services:\n  web:\n    image: nginx:1\n    environment: " + environment + "\n");
+
+        String plan = plan(Map.of(row("env", "DB") + "value", "swordfish"));
+        save(plan);
+
+        assertThat(plan).contains("change the variable PASSWORD in that deploy");
         assertThat(page("stacks/shop"))
-                .contains(UNSAVED, "environment.PASSWORD")
-                .doesNotContain("swordfish", "hunter22");
+                .contains("The file takes DB from the variable PASSWORD")
+                .doesNotContain("${DB}", "Remove services", "swordfish", "hunter22");
+    }
+
+    @Test
+    void onlyTheVariableOfTheChangedPortIsNamed() {
+        deploy("services:\n  web:\n    image: nginx:1\n    ports: ['${HTTP:-8080}:80', '${TLS:-8443}:443']\n");
+        var after = web().getSpec().toBuilder();
+        after.getEndpointBuilder().getPortsBuilder(1).setPublishedPort(9443);
+
+        var edit = new StackFileEdit(file());
+        edit.change(web().getSpec(), web().getSpec(), after.build(), id -> id);
+
+        assertThat(edit.obstacle()).isEqualTo("it takes this from the variable TLS");
     }
 
     @Test
@@ -233,7 +260,7 @@ class StackFileChangeTest extends StackFileScenario {
         save(plan(ROUTE));
 
         assertThat(file()).contains("muster.route").doesNotContain("team");
-        assertThat(page("stacks/shop")).contains("differs in deploy.labels.team<", "team: blue");
+        assertThat(page("stacks/shop")).contains("differs in service label team<", "team: blue");
     }
 
     @Test

@@ -5,10 +5,12 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.ShownText;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.manager.text.difference.Differences;
 import dev.muster.stack.convert.Namespace;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** How a service differs from what its stack's files give. What a deploy fills in or keeps is no difference. Pure. */
@@ -83,16 +85,27 @@ public record FileDifference(ServiceSpec inFile, ServiceSpec service) {
                 .between(inFile, service).stream().map(FieldChange::getField).toList();
     }
 
-    /** The lines that the file lacks, without values of variables. They cover only what a form can change. */
-    public String lines() {
-        var same = inFile.getTask().getContainer().getEnvList();
+    /**
+     * The lines that the file lacks, without values of variables. They cover only what a form can change.
+     *
+     * @param sources the variables of the deploy from which the file takes one of the service's
+     */
+    public String lines(Function<String, List<String>> sources) {
+        var written = inFile.getTask().getContainer().getEnvList();
         var hidden = service.toBuilder();
-        hidden.getTaskBuilder()
-                .getContainerBuilder()
-                .clearEnv()
-                .addAllEnv(service.getTask().getContainer().getEnvList().stream()
-                        .map(line -> same.contains(line) ? line : line.split("=", 2)[0])
-                        .toList());
-        return StackLines.of(inFile, hidden.build(), name -> name);
+        var container = hidden.getTaskBuilder().getContainerBuilder().clearEnv();
+        var comments = new StringBuilder();
+        for (String line : service.getTask().getContainer().getEnvList()) {
+            String name = line.split("=", 2)[0];
+            List<String> from = written.contains(line) ? List.of() : sources.apply(name);
+            if (from.isEmpty()) {
+                container.addEnv(written.contains(line) ? line : name);
+            } else {
+                written.stream().filter(one -> one.startsWith(name + "=")).forEach(container::addEnv);
+                comments.append("# The file takes " + ShownText.line(name) + " from " + StackFileEdit.named(from)
+                        + ": give the new value in the next deploy.\n");
+            }
+        }
+        return StackLines.of(inFile, hidden.build(), name -> name) + comments;
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The entries of a service's lists in a stack file, which have a short and a long form. Pure. */
 final class StackEntries {
@@ -30,6 +32,16 @@ final class StackEntries {
             case "volumes" -> text.contains(":") ? text.split(":", -1)[1] : text;
             default -> text;
         };
+    }
+
+    /** The entries that may have this target once their variables have values; all if none shows that. */
+    static Value candidates(Value.Sequence list, @Nullable Object target) {
+        var sign = Pattern.compile(
+                "(?<!\\w)" + Pattern.quote(String.valueOf(target)) + "(?!\\w)|(target=|:)[$]|^[$][^:]*$");
+        var some = list.items().stream()
+                .filter(item -> sign.matcher(String.valueOf(item.bare())).find())
+                .toList();
+        return some.isEmpty() ? list : new Value.Sequence(list.at(), some);
     }
 
     /** A range, or a text with a variable, stands for no single port. */

@@ -37,6 +37,7 @@ public final class StackFileEdit {
     private String text;
     private Optional<Value> document = Optional.empty();
     private String obstacle = "";
+    private List<String> variables = List.of();
     private int edits;
 
     public StackFileEdit(String text) {
@@ -51,6 +52,21 @@ public final class StackFileEdit {
     /** A clause that says why the text does not have all changes; empty if nothing was in the way. */
     public String obstacle() {
         return obstacle;
+    }
+
+    /** The variables of the deploy that are the obstacle; none if it is something else. */
+    public List<String> variables() {
+        return variables;
+    }
+
+    /** The variables of the deploy in the value of a service's own variable; empty if the file does not set that. */
+    public Optional<List<String>> variablesIn(String service, String name) {
+        return find(inList(List.of("services", service, "environment", name))).map(StackFileEdit::variablesOf);
+    }
+
+    /** {@code the variable A}, or {@code the variables A and B}. */
+    public static String named(List<String> variables) {
+        return (variables.size() == 1 ? "the variable " : "the variables ") + Words.few(variables);
     }
 
     /** Makes one change. {@code inFile} is the service as the files give it now, which may differ from {@code before}. */
@@ -154,7 +170,8 @@ public final class StackFileEdit {
                         .toList();
                 int index = keys.indexOf(StackEntries.key(section, StackLines.value(gone)));
                 if (index < 0) {
-                    refuse(hasVariables(list).orElse("it writes " + section + " in a way that a form cannot change"));
+                    refuseVariables(StackEntries.candidates(list, map(gone).get("target")));
+                    refuse("it writes " + section + " in a way that a form cannot change");
                 } else if (added.isEmpty()) {
                     remove(at(path, index));
                 } else {
@@ -184,7 +201,7 @@ public final class StackFileEdit {
         if (StackLines.hidesValues(content)) {
             refuse("the values of a step's variables are hidden");
         }
-        find(path).flatMap(StackFileEdit::hasVariables).ifPresent(this::refuse);
+        find(path).ifPresent(this::refuseVariables);
         edit(editor -> editor.set(path, value));
     }
 
@@ -204,11 +221,16 @@ public final class StackFileEdit {
         }
     }
 
-    private static Optional<String> hasVariables(Value value) {
-        var names = List.copyOf(StackTexts.variables(value.bare().toString()));
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("it takes this from the variable" + (names.size() == 1 ? " " : "s ") + Words.few(names));
+    private static List<String> variablesOf(Value value) {
+        return List.copyOf(StackTexts.variables(String.valueOf(value.bare())));
+    }
+
+    private void refuseVariables(Value value) {
+        var names = variablesOf(value);
+        if (obstacle.isEmpty() && !names.isEmpty()) {
+            variables = names;
+            refuse("it takes this from " + named(names));
+        }
     }
 
     private void edit(Function<YamlEditor, Optional<String>> edit) {

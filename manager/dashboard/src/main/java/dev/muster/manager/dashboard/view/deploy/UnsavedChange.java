@@ -6,8 +6,11 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stack;
+import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.form.FileDifference;
+import dev.muster.manager.dashboard.form.StackFileEdit;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StackDeploys;
@@ -16,7 +19,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * What a service has that its stack's files have not, so that the next deploy undoes it. Pure.
@@ -42,14 +47,17 @@ public record UnsavedChange(String service, String text, String lines) {
                         && StackDeploys.stackOf(one).equals(name))
                 .sorted(Comparator.comparing(Names::of))
                 .toList();
+        var files = new HashMap<StackFile, StackFileEdit>();
         for (var service : services) {
             var inFile = inFiles.get(Names.of(service));
             if (inFile != null) {
                 var difference = FileDifference.of(inFile, service.getSpec(), id -> networkName(state, id));
                 var fields = difference.fields();
                 if (!fields.isEmpty()) {
+                    String key = Names.of(service).replaceFirst("^" + Pattern.quote(name + "_"), "");
+                    String lines = difference.lines(variable -> sources(stack, files, key, variable));
                     changes.add(new UnsavedChange(
-                            Names.of(service), "differs in " + Words.few(fields), difference.lines()));
+                            Names.of(service), "differs in " + DifferenceWords.names(Words.few(fields)), lines));
                 }
             } else if (!inFiles.isEmpty()) {
                 changes.add(new UnsavedChange(
@@ -62,6 +70,19 @@ public record UnsavedChange(String service, String text, String lines) {
         services.forEach(service -> removed.remove(Names.of(service)));
         removed.forEach(gone -> changes.add(new UnsavedChange(gone, "was removed, but is still in the file", "")));
         return changes.subList(0, Math.min(changes.size(), MAX_SERVICES));
+    }
+
+    /** Later files override earlier ones. A file is parsed only when it is needed, and once. */
+    private static List<String> sources(
+            Stack stack, Map<StackFile, StackFileEdit> parsed, String service, String variable) {
+        for (var file : stack.getFilesList().reversed()) {
+            var found = parsed.computeIfAbsent(file, _ -> new StackFileEdit(file.getText()))
+                    .variablesIn(service, variable);
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        return List.of();
     }
 
     private static String networkName(ClusterState state, String id) {

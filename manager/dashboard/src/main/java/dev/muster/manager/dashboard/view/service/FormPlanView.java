@@ -46,8 +46,9 @@ public record FormPlanView(
      *
      * @param lines none if no file changes
      * @param obstacle a clause that says why the file cannot change, if it was meant to
+     * @param variables those of the deploy that are the obstacle
      */
-    public record File(String name, List<LineDifference.Line> lines, String obstacle) {}
+    public record File(String name, List<LineDifference.Line> lines, String obstacle, List<String> variables) {}
 
     /**
      * The action that applies the plan.
