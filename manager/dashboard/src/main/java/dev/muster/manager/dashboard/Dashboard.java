@@ -78,6 +78,7 @@ public final class Dashboard implements Handler {
         Rule exec = ControlCalls.exec().rule().named("UseTerminal");
         new Pages(cache, context, exchange -> identities.reader(exchange)).addTo(router);
         new TaskParts(context).addTo(router);
+        RecipeActions.addTo(new Actions(router, context.control(), cache::clear), context.views(), random);
         Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
                 .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)

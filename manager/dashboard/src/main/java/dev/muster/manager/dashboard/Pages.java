@@ -32,7 +32,6 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -66,7 +65,6 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);
         add(router, "recipes", all, Pages::recipes);
-        RecipeActions.addTo(new Actions(router, context.control(), cache::clear), context.views(), new SecureRandom());
         add(router, "nodes", all, PageRenderer::nodes);
         add(router, "health", all, PageRenderer::health);
         add(router, "settings", all, PageRenderer::settings);

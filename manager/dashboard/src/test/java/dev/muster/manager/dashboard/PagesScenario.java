@@ -18,6 +18,7 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 
@@ -45,6 +46,7 @@ abstract class PagesScenario {
                 cluster::now);
         var router = Actions.addTo(
                 new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))), () -> control, () -> {});
+        RecipeActions.addTo(new Actions(router, () -> control, () -> {}), context.views(), new SecureRandom());
         var exchange = new AskedExchange(method, path, Map.of(), body);
         new Pages(new PageCache(context), context).addTo(router).handle(exchange);
         return exchange.answer();
