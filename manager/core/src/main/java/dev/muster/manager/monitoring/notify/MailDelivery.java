@@ -75,7 +75,7 @@ final class MailDelivery {
             return Webhooks.failure(TIMED_OUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return Webhooks.failure("this manager is no longer the leader");
+            return Webhooks.failure(Webhooks.INTERRUPTED);
         } finally {
             end();
         }

@@ -25,6 +25,8 @@ import javax.net.ssl.SSLException;
  * of neither. Any thread; blocks.
  */
 public record Webhooks(Outbound outbound, Duration timeout) {
+    static final String INTERRUPTED = "sending was interrupted, so the message may not have arrived";
+
     private static final int MAX_URL_LENGTH = 4096;
 
     public Webhooks(Outbound outbound) {
@@ -97,7 +99,7 @@ public record Webhooks(Outbound outbound, Duration timeout) {
                     });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return failure("this manager is no longer the leader");
+            return failure(INTERRUPTED);
         }
     }
 

@@ -199,6 +199,17 @@ class MailDeliveryTest {
     }
 
     @Test
+    void anInterruptionIsCalledSo() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            port = silent.getLocalPort();
+            Thread.currentThread().interrupt();
+            var failure = send("smtp", LOGIN, TO, "text");
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(failure).isEqualTo(retried("sending was interrupted, so the message may not have arrived"));
+        }
+    }
+
+    @Test
     void givesUpOnAnEndlessResponse() throws IOException {
         try (var endless = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             port = endless.getLocalPort();
