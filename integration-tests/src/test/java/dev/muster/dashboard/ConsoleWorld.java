@@ -16,17 +16,27 @@ record ConsoleWorld(TestCluster cluster) {
 
     /** Runs a file of steps, and returns their results. */
     List<DynamicTest> run(String file) {
-        var steps = TestCluster.repository().resolve("integration-tests/src/test/javascript/" + file);
         try (Background _ = cluster.outsideInBackground(
                 "exec rclone serve restic --addr :8000 " + cluster.dir().resolve("outside/backups"))) {
             Eventually.within(
                     Duration.ofMinutes(2),
                     () -> cluster.outside("curl", "-so", "/dev/null", "localhost:8000")
                             .ok());
-            try (Background browser =
-                    cluster.outsideInBackground("exec env " + world() + " node --test --test-reporter=tap " + steps)) {
-                return new BrowserReport(browser.awaitExit(ALL_STEPS), browser.out()).tests();
-            }
+            return browse(file, world());
+        }
+    }
+
+    /** The same for steps that need only the dashboard. */
+    List<DynamicTest> runAlone(String file) {
+        return browse(file, "");
+    }
+
+    private List<DynamicTest> browse(String file, String variables) {
+        var steps = TestCluster.repository().resolve("integration-tests/src/test/javascript/" + file);
+        String link = cluster.type(1, "muster dashboard").ok().strip();
+        try (Background browser = cluster.outsideInBackground(
+                "exec env DASHBOARD_LINK='" + link + "' " + variables + " node --test --test-reporter=tap " + steps)) {
+            return new BrowserReport(browser.awaitExit(ALL_STEPS), browser.out()).tests();
         }
     }
 
@@ -34,8 +44,6 @@ record ConsoleWorld(TestCluster cluster) {
     private String world() {
         List<String> acme = List.of(cluster.startAcme().strip().split(" ", -1));
         return Map.of(
-                        "DASHBOARD_LINK",
-                                cluster.type(1, "muster dashboard").ok().strip(),
                         "OUTSIDE_ADDRESS", cluster.variable("MUSTER_OUTSIDE_ADDRESS"),
                         "REGISTRY_PASSWORD_FILE", cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE"),
                         "ACME_URL", acme.get(acme.indexOf("--acme-url") + 1),

@@ -2,10 +2,8 @@ package dev.muster.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.cluster.Background;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.TestCluster;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
@@ -18,9 +16,6 @@ import org.junit.jupiter.api.TestFactory;
 @Order(136)
 @Tag("group.dashboard")
 class SignInIT {
-    /** Only against a browser that hangs: each of its steps has time limits of its own. */
-    private static final Duration ALL_STEPS = Duration.ofMinutes(15);
-
     private final TestCluster cluster;
 
     SignInIT(TestCluster cluster) {
@@ -30,12 +25,7 @@ class SignInIT {
     @TestFactory
     @Order(1)
     List<DynamicTest> usersSignInWithASecondFactor() {
-        var steps = TestCluster.repository().resolve("integration-tests/src/test/javascript/sign-in.test.js");
-        String link = cluster.type(1, "muster dashboard").ok().strip();
-        try (Background browser = cluster.outsideInBackground(
-                "exec env DASHBOARD_LINK='" + link + "' node --test --test-reporter=tap " + steps)) {
-            return new BrowserReport(browser.awaitExit(ALL_STEPS), browser.out()).tests();
-        }
+        return new ConsoleWorld(cluster).runAlone("sign-in.test.js");
     }
 
     @Test
