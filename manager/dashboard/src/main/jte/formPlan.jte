@@ -35,7 +35,8 @@
     <p class="tint warn">
       <b>The next deploy of ${stack} will undo this.</b>
       @if(!plan.file().obstacle().isEmpty())
-        The form cannot change its file, because ${plan.file().obstacle()}.
+        The form cannot change its file, because ${plan.file().obstacle()}. None of its changes
+        reaches the file, so save any others separately.
       @endif
       To keep it,
       @if(!plan.file().variables().isEmpty())

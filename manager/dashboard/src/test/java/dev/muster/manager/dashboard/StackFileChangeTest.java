@@ -94,9 +94,7 @@ class StackFileChangeTest extends StackFileScenario {
 
         assertThat(file()).isEqualTo(withRoute);
         assertThat(preview(withRoute).changes()).isEmpty();
-        assertThat(page("stacks/shop"))
-                .contains("Changed shop_web: deploy.labels.muster.route")
-                .doesNotContain(UNSAVED);
+        assertThat(page("stacks/shop")).contains("Changed shop_web: route").doesNotContain(UNSAVED);
     }
 
     @Test
@@ -166,7 +164,7 @@ class StackFileChangeTest extends StackFileScenario {
         assertThat(plan).contains("change the variable PASSWORD in that deploy");
         assertThat(page("stacks/shop"))
                 .contains("The file takes DB from the variable PASSWORD")
-                .doesNotContain("${DB}", "Remove services", "swordfish", "hunter22");
+                .doesNotContain("${DB", "Remove services", "swordfish", "hunter22");
     }
 
     @Test

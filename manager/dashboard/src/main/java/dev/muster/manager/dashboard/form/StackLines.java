@@ -120,7 +120,8 @@ public final class StackLines {
             case StackKeys.Variable hidden -> {
                 comments.add("The value of " + hidden.name()
                         + " is hidden here: put it in, or give it as a variable of the deploy.");
-                yield Value.Scalar.of(NOWHERE, "${" + hidden.name() + "}");
+                // Without a value, the deploy is refused instead of making it empty.
+                yield Value.Scalar.of(NOWHERE, "${" + hidden.name() + ":?}");
             }
             case String text -> Value.Scalar.of(NOWHERE, text.replace("$", "$$"));
             case Integer number -> Value.Scalar.of(NOWHERE, number.longValue());
