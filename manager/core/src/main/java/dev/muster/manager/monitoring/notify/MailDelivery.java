@@ -22,6 +22,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
@@ -206,8 +207,11 @@ final class MailDelivery {
                 case UnknownHostException _ -> "the host name has no address";
                 case ConnectException _ -> "no connection to the mail server";
                 case SocketTimeoutException _ -> TIMED_OUT;
-                case SSLException _ ->
-                    "TLS has failed: check the mail server's port, its kind of TLS, and its certificate";
+                case SSLException e ->
+                    "TLS has failed: "
+                            + (e.getCause() instanceof CertificateException
+                                    ? "the mail server's certificate is not trusted, has expired, or is for another host name"
+                                    : "check the mail server's port and its kind of TLS");
                 case AuthenticationFailedException _ -> "the mail server refuses the login";
                 case SMTPAddressFailedException e ->
                     "the mail server refuses a recipient with status " + e.getReturnCode();

@@ -165,7 +165,11 @@ class MailDeliveryTest {
             throws Exception {
         start(mode, name);
         authority = trusted ? authority : "";
-        assertThat(send(scheme, LOGIN, TO, "text").orElseThrow().text()).startsWith("TLS has failed");
+        assertThat(send(scheme, LOGIN, TO, "text").orElseThrow().text())
+                .startsWith(
+                        mode.equals("plain")
+                                ? "TLS has failed: check"
+                                : "TLS has failed: the mail server's certificate");
         assertThat(arrived()).isEmpty();
     }
 
