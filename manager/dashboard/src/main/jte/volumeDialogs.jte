@@ -26,11 +26,14 @@
   @template.dialog(
     id = "restore" + suffix,
     path = "/do/restore-volume",
-    title = "Restore " + name + ", and lose what was written since the backup?",
+    title = "Restore " + name + (copies.members().isEmpty()
+      ? ", and lose what was written since the backup?"
+      : ", the volume of only one member?"),
     command = "muster volume restore " + force + "--at {at} " + copies.id(),
     button = "Replace the data",
     fields = fields,
     content = @`
+      @template.warning(text = copies.members())
       <p>${copies.stops()} The replaced data stays on its node for a day.</p>
       @if(!copies.newest().isEmpty())
         <p><strong>${copies.newest()}</strong></p>

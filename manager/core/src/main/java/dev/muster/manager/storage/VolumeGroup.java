@@ -10,6 +10,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
@@ -47,6 +48,20 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
         public String serviceName() {
             return revision.getServiceName();
         }
+    }
+
+    /** What speaks against giving these volumes earlier data, for each service whose other members are running. */
+    public List<String> memberWarnings(ClusterState state) {
+        return uses.stream()
+                .filter(use -> Members.areIn(use.service())
+                        && state.taskQueries()
+                                .inSlots(use.service().getId())
+                                .anyMatch(task -> task.getSlot() != use.slot() && TaskStates.runs(task)))
+                .map(use -> "other members of " + use.serviceName()
+                        + " are running. If they replicate, they may undo this, or refuse the earlier data."
+                        + " To go back with all of them, run `muster service stop " + use.serviceName()
+                        + "` first, and restore each volume")
+                .toList();
     }
 
     /** The uses by the name of each of their volumes. */

@@ -5,11 +5,9 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.FailingNodes;
@@ -248,22 +246,7 @@ final class NewOperations {
         begin(operation, volumes);
         if (!operation.getHomeLost()) {
             volumes.stream().filter(chosen.negate()).forEach(this::warnOfDivergence);
-            warnOfOtherMembers(volumes.getFirst());
-        }
-    }
-
-    private void warnOfOtherMembers(Volume volume) {
-        for (var use : finder.group(volume).uses()) {
-            var name = use.serviceName();
-            if (Members.areIn(use.service())
-                    && state.taskQueries()
-                            .inSlots(use.service().getId())
-                            .anyMatch(task -> task.getSlot() != use.slot() && TaskStates.runs(task))) {
-                response.addWarnings("other members of " + name
-                        + " are running. If they replicate, they may undo this, or refuse the earlier data."
-                        + " To go back with all of them, run `muster service stop " + name
-                        + "` first, and restore each volume");
-            }
+            response.addAllWarnings(finder.group(volumes.getFirst()).memberWarnings(state));
         }
     }
 

@@ -50,6 +50,7 @@ import java.util.function.BiConsumer;
  * @param destinations some of the nodes to which it may move
  * @param newest which of two copies is newer, as a sentence; empty unless the data is unusable and there are both
  * @param gaps the directories that its copies lack, as sentences
+ * @param members what speaks against a restore while other members run, as sentences; usually empty
  * @param savedName the advised name for a restore into a new volume; usually empty
  */
 public record VolumeCopies(
@@ -70,6 +71,7 @@ public record VolumeCopies(
         List<String> destinations,
         String newest,
         List<String> gaps,
+        String members,
         String savedName) {
     private static final int MAX_OPERATIONS = 20;
     private static final int MAX_DESTINATIONS = 100;
@@ -202,7 +204,15 @@ public record VolumeCopies(
                 CopyGap.of(group, volume.getName()).stream()
                         .map(gap -> Words.sentence(gap.warning()))
                         .toList(),
+                VolumeState.of(state, volume).isUnusable() ? "" : members(group.memberWarnings(state)),
                 DivergedCopies.savedName(volume));
+    }
+
+    private static String members(List<String> warnings) {
+        return warnings.isEmpty()
+                ? ""
+                : Words.sentence(warnings.getFirst())
+                        + " To get deleted data back, choose “Restore as a new volume…” instead, and copy it from there.";
     }
 
     private static String newest(NewestCopy copies) {
