@@ -4,6 +4,7 @@ import './editor.js';
 import './follow.js';
 import './services.js';
 import './service-form.js';
+import './settings.js';
 import './columns.js';
 import './contents.js';
 import './task.js';

@@ -2,7 +2,7 @@
 // only while the plan on the page is that of the fields.
 // @ts-check
 import { discardDraft, draftOf, inputsOf, saveDraft } from './draft.js';
-import { addRow, clearMistakes, edits, fieldsIn, fill, find, offerObjects, showLoads, showMistake, showTimes, toggleRow, unfold, writeSchedule } from './form-fields.js';
+import { addRow, clearMistakes, edits, fieldsIn, fill, find, offerObjects, showLoads, showMistake, showTimes, toggleRow, writeSchedule } from './form-fields.js';
 import { askPlan, showMessage } from './forms.js';
 
 /** @typedef {import('./draft.js').Draft & { fields: Record<string, string> }} FormDraft */
@@ -263,40 +263,3 @@ document.addEventListener('submit', async event => {
   place?.focus({ preventScroll: true });
   place?.scrollIntoView({ block: place.id === 'form-plan' ? 'nearest' : 'center' });
 });
-
-// The forms of the cluster's settings keep their edits too, but only in memory: an address may hold a token. A form's
-// key changes with the stored settings, which ends its edits.
-const SETTINGS_FORM = '.cluster-settings form[data-keep]';
-/** @type {WeakSet<Element>} */
-const restored = new WeakSet();
-
-document.addEventListener('input', event => {
-  const form = /** @type {Element} */ (event.target).closest(SETTINGS_FORM);
-  if (!form || !restored.has(form)) return;
-  const values = fieldsIn(form).map(field => [field.name, field.value, 'checked' in field && field.checked]);
-  inputsOf('/settings').fields.set(form.getAttribute('data-keep') || '', JSON.stringify(values));
-});
-
-document.addEventListener('shown', () => {
-  if (!document.querySelector(SETTINGS_FORM)) return;
-  const kept = inputsOf('/settings').fields;
-  for (const key of kept.keys()) if (!find(document, 'data-keep', key)) kept.delete(key);
-  for (const form of document.querySelectorAll(SETTINGS_FORM)) {
-    if (!restored.has(form)) enterAgain(form, JSON.parse(kept.get(form.getAttribute('data-keep') || '') || '[]'));
-    restored.add(form);
-  }
-});
-
-/**
- * @param {Element} form
- * @param {[string, string, boolean][]} values the name, the value and whether it is checked, of each field
- */
-function enterAgain(form, values) {
-  for (const [i, field] of /** @type {HTMLInputElement[]} */ (fieldsIn(form)).entries()) {
-    const [name, value, checked] = values[i] ?? [];
-    if (name !== field.name || field.type === 'file' || (field.value === value && !!field.checked === checked)) continue;
-    Object.assign(field, { value, checked });
-    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
-    unfold(field);
-  }
-}

@@ -36,6 +36,7 @@ final class Assets {
             "uploads.js",
             "services.js",
             "service-form.js",
+            "settings.js",
             "form-fields.js",
             "columns.js",
             "contents.js",
