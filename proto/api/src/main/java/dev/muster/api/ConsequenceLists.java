@@ -14,7 +14,14 @@ public final class ConsequenceLists {
                 .toList();
     }
 
-    /** For a caller that says this part in its own way, as a plan does with the order of the tasks. */
+    /** For a plan, which says in its own way which tasks restart, start and stop. Warnings about tasks stay. */
+    public static List<Consequence> withoutTaskCounts(List<Consequence> all) {
+        return all.stream()
+                .filter(one -> one.getType() != Consequence.Type.TASKS || one.getLoss())
+                .toList();
+    }
+
+    /** For a caller that says this part in its own way. */
     public static List<Consequence> without(Consequence.Type type, List<Consequence> all) {
         return all.stream().filter(one -> one.getType() != type).toList();
     }

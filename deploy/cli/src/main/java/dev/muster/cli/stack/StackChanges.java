@@ -32,8 +32,7 @@ final class StackChanges {
     /** The consequences, and then a block for each object, which ends with the effect on its tasks. */
     static List<String> text(List<Consequence> consequences, List<StackAction> changes) {
         List<String> lines = new ArrayList<>();
-        ConsequenceLists.without(Consequence.Type.TASKS, consequences)
-                .forEach(one -> lines.add(ConsequenceLines.line(one)));
+        ConsequenceLists.withoutTaskCounts(consequences).forEach(one -> lines.add(ConsequenceLines.line(one)));
         if (!lines.isEmpty()) {
             lines.add("");
         }

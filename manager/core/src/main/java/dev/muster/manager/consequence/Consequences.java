@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Stopped;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -47,6 +48,8 @@ public final class Consequences {
                 all.add(change.loss(
                         Consequence.Type.SERVICE_REMOVED, change.name(), "service " + change.name() + " is removed"));
             }
+            lostMajority(change).ifPresent(all::add);
+            withoutPlace(before, change).ifPresent(all::add);
             TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
                     .ifPresent(tasks -> {
                         all.add(change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
@@ -104,6 +107,36 @@ public final class Consequences {
 
     private static Service removed(Service service) {
         return service.toBuilder().setPendingDelete(true).build();
+    }
+
+    /** Scaling to 0 is a stop, after which all members can return. */
+    private static Optional<Consequence> lostMajority(ServiceChange change) {
+        if (change.removes()
+                || !Members.areIn(change.before())
+                || !Replicas.isReplicated(change.after().getSpec())) {
+            return Optional.empty();
+        }
+        long all = Replicas.of(change.before().getSpec());
+        long left = Replicas.of(change.after().getSpec());
+        var text = change.name() + " keeps only " + left + " of its " + all + " members, which is no majority."
+                + " A database that needs one stops working, unless you first remove the others from its members";
+        return Optional.of(change.loss(Consequence.Type.TASKS, change.name(), text))
+                .filter(_ -> left > 0 && left <= all / 2);
+    }
+
+    /** Only for a change that makes it worse. */
+    private static Optional<Consequence> withoutPlace(ClusterState state, ServiceChange change) {
+        long waiting = TaskTurnovers.beyondLimit(state, change.after());
+        if (waiting == 0 || waiting <= TaskTurnovers.beyondLimit(state, change.before())) {
+            return Optional.empty();
+        }
+        long limit = change.after().getSpec().getTask().getPlacement().getMaxReplicas();
+        return Optional.of(change.loss(
+                Consequence.Type.TASKS,
+                change.name(),
+                change.name() + ": " + Words.count(waiting, "task", "tasks")
+                        + " cannot start until there are more usable nodes, because max_replicas_per_node is "
+                        + limit));
     }
 
     /** Replicas cannot rely on files that each has alone, but a single task may be a database. */

@@ -124,7 +124,7 @@ final class MountConsequences {
                 .build();
     }
 
-    private static Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {
+    private Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {
         return now.stream()
                 .filter(mounted -> mounted.isVolume()
                         && mounted.mount().getSource().contains(".Task.Slot")
@@ -132,12 +132,20 @@ final class MountConsequences {
                         && mounted.slot() > Replicas.of(change.after().getSpec())
                         && !change.creates()
                         && mounted.slot() <= Replicas.of(change.before().getSpec()))
-                .map(mounted -> unused(change, mounted));
+                .flatMap(mounted -> unused(change, mounted).stream());
     }
 
-    private static Consequence unused(ServiceChange change, Mounted old) {
+    /** Empty for the volume of a replica that has never had a node. */
+    private Optional<Consequence> unused(ServiceChange change, Mounted old) {
+        if (old.mount().getSource().contains(".Task.Slot")
+                && !UnseenLosses.hasData(before, old.name())
+                && before.tasksByService(change.id()).stream()
+                        .noneMatch(task -> task.getSlot() == old.slot()
+                                && !task.getNodeId().isEmpty())) {
+            return Optional.empty();
+        }
         var text = old.name() + " keeps its data, but is no longer used by " + change.name();
-        return change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text);
+        return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text));
     }
 
     /** Docker's client creates and removes in separate calls, in either order. */
@@ -203,7 +211,7 @@ final class MountConsequences {
                         .filter(old::isReplacedBy)
                         .map(now -> otherData(other, old, Optional.of(now))))
                 .findFirst()
-                .or(() -> Optional.of(unused(change, old)));
+                .or(() -> unused(change, old));
     }
 
     private Stream<Consequence> empty(ServiceChange change) {

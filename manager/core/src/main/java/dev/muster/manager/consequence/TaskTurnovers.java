@@ -76,7 +76,30 @@ public final class TaskTurnovers {
         var turnover = surplus > 0
                 ? TaskTurnover.newBuilder().setReplacedTotal(Math.min(outdated.size(), wanted))
                 : replaced(outdated.stream().map(task -> "" + task.getSlot()).toList(), service);
-        return update(turnover, service).setStopped(surplus).setStarted(Math.max(0, wanted - living.size()));
+        long started = Math.max(0, wanted - beyondLimit(state, service) - living.size());
+        return update(turnover, service).setStopped(surplus).setStarted(started);
+    }
+
+    /** How many replicas the limit per node leaves without a place. 0 if no node is suitable, which is another problem. */
+    static long beyondLimit(ClusterState state, Service service) {
+        var spec = service.getSpec();
+        long limit = spec.getTask().getPlacement().getMaxReplicas();
+        if (limit <= 0 || !Replicas.isReplicated(spec) || service.hasStopped() || limit >= Replicas.of(spec)) {
+            return 0;
+        }
+        var fits = fitting(spec);
+        long usable = state.nodes().values().stream()
+                .filter(NodeEligibility::takesTasks)
+                .filter(fits)
+                .count();
+        long onPausedNodes = state.tasksByService(service.getId()).stream()
+                .filter(TaskStates::active)
+                .map(task -> state.node(task.getNodeId()))
+                .filter(node -> !NodeEligibility.evicts(node))
+                .flatMap(Optional::stream)
+                .filter(fits.and(node -> !NodeEligibility.takesTasks(node)))
+                .count();
+        return usable == 0 ? 0 : Math.max(0, Replicas.of(spec) - limit * usable - onPausedNodes);
     }
 
     private static TaskTurnover.Builder global(ClusterState state, Service service, List<Task> living) {

@@ -164,7 +164,7 @@ public final class UnseenLosses {
         };
     }
 
-    private static boolean hasData(ClusterState state, String name) {
+    static boolean hasData(ClusterState state, String name) {
         return VolumeRecords.named(state, name).anyMatch(VolumeRecords::hasHome)
                 || !state.nodesWithVolume(name).isEmpty()
                 || state.clusterVolumes().containsKey(name);

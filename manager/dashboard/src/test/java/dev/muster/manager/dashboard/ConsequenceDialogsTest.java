@@ -10,10 +10,12 @@ import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,11 +109,17 @@ class ConsequenceDialogsTest {
             volumes: {data: {name: 'data{{.Task.Slot}}'}}
             """);
         var before = app();
+        var homes = new ChangeSetBuilder(cluster.now, "test");
+        for (String name : List.of("data1", "data2")) {
+            homes.create(
+                    Volume.newBuilder().setId(name).setName(name).setHome("elm").build());
+        }
+        cluster.log.propose(homes.build());
         var marked = Map.of("services", before.getId() + ":1");
         String idle = "app.example.com has no task left to answer its requests.";
 
         assertThat(post("plan-scale", Map.of("id", before.getId(), "replicas", "1")))
-                .contains("data2 keeps its data, but is no longer used by shop_app.")
+                .contains("keeps only 1 of its 2 members", "data2 keeps its data, but is no longer used by shop_app.")
                 .doesNotContain("data1", idle);
         assertThat(post("plan-scale", Map.of("id", before.getId(), "replicas", "0")))
                 .containsSubsequence(idle, "data1", "data2");

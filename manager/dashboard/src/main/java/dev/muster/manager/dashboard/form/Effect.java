@@ -22,7 +22,7 @@ public record Effect(String text, boolean warns) {
 
     /** The managers' list in its order, without the tasks: each plan says more about those. */
     public static List<Effect> of(List<Consequence> consequences) {
-        return withTasks(ConsequenceLists.without(Consequence.Type.TASKS, consequences));
+        return withTasks(ConsequenceLists.withoutTaskCounts(consequences));
     }
 
     public static List<Effect> withTasks(List<Consequence> consequences) {
