@@ -3,6 +3,7 @@ package dev.muster.manager.monitoring.health;
 import dev.muster.api.Explained;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.ShownText;
 import dev.muster.api.Task;
 import dev.muster.manager.text.Words;
 import java.util.regex.Pattern;
@@ -32,8 +33,10 @@ public record Cause(Explained stored, String text, String brief) {
         return new Cause(error, text(error.code(), subject, text), brief(error.code(), subject, text));
     }
 
+    /** On one line, because it becomes a part of sentences. */
     private static String shortened(String text) {
-        return Words.shortDigests(NOISE.matcher(text).replaceAll(""));
+        return ShownText.line(
+                Words.shortDigests(NOISE.matcher(text).replaceAll("")).strip());
     }
 
     private static String text(Code code, String subject, String stored) {

@@ -197,7 +197,7 @@ final class NotifyPlan {
 
     private static String message(HealthProblem problem) {
         return subject(problem) + " " + problem.getText() + ". "
-                + problem.getWhy().lines().findFirst().orElse("")
+                + String.join(" ", problem.getWhy().lines().map(String::strip).toList())
                 + (problem.getTopic() == Topic.CLONE ? " " + problem.getFix() : "");
     }
 

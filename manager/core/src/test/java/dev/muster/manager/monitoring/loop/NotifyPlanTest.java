@@ -256,8 +256,8 @@ class NotifyPlanTest {
                 .setStateFailure(FULL));
         assertThat(messages())
                 .containsExactly(
-                        "Volume db could not be backed up. The last attempt failed: disk full",
-                        "The state could not be sent to the backup target. The last attempt failed: disk full");
+                        "Volume db could not be backed up. The last attempt failed: disk full more output. It is retried every 5 minutes.",
+                        "The state could not be sent to the backup target. The last attempt failed: disk full more output.");
         var now = Timestamps.of(cluster.now());
         cluster.replace(cluster.state().volumes().get("db").toBuilder()
                 .clearBackupFailure()
