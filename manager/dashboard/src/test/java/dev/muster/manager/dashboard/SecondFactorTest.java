@@ -151,6 +151,15 @@ class SecondFactorTest {
     }
 
     @Test
+    void theWrongCodeThatStartsTheDelayTellsOfIt() {
+        setUp();
+        for (int i = 0; i < 4; i++) {
+            assertRefused(login(first, "otp", "wrong"), 400, "Try the next one.");
+        }
+        assertRefused(login(first, "otp", "wrong"), 400, "Try again in 30 s, or use a recovery code.");
+    }
+
+    @Test
     void concurrentRequestsShareOneUseAndOneCountOfGuesses() throws InterruptedException {
         setUp();
         var logins = IntStream.range(0, 10)
@@ -176,7 +185,7 @@ class SecondFactorTest {
         assertRefused(login(first, "otp", code(key)), 429, "use a recovery code");
 
         assertSignedIn(login(first, "otp", recovery.getLast()));
-        assertRefused(login(second, "otp", recovery.getLast()), 400, "has been used");
+        assertRefused(login(second, "otp", recovery.getLast()), 400, "Each works only once: use another one.");
         assertSignedIn(login(second, "otp", code(key)));
         assertThat(audit())
                 .contains(

@@ -210,18 +210,16 @@ public final class SecondFactors {
                         + " check the clocks of your device and of this manager."));
     }
 
-    /** The result of a decision; empty if it has only counted a wrong code. */
-    private record Checked<T>(Optional<T> result) {
+    /** The result of a decision; empty if it has only counted a wrong code, and then {@code refusal} says so. */
+    private record Checked<T>(Optional<T> result, String refusal) {
         static <T> Checked<T> passed(T result) {
-            return new Checked<>(Optional.of(result));
+            return new Checked<>(Optional.of(result), "");
         }
     }
 
     private <T> T commit(String origin, Writer.Decision<Checked<T>> decision) {
-        return transactions
-                .commit(origin, decision)
-                .result()
-                .orElseThrow(() -> ControlFailure.invalid("The code is wrong, or has been used. Try the next one."));
+        var checked = transactions.commit(origin, decision);
+        return checked.result().orElseThrow(() -> ControlFailure.invalid(checked.refusal()));
     }
 
     /** Goes on with the user whose code is used up, or counts a failure. A user without a factor needs no code. */
@@ -237,13 +235,22 @@ public final class SecondFactors {
         }
         var delay = FactorCodes.delay(user.getSecondFactor(), now);
         if (delay.isPositive()) {
-            throw ControlFailure.exhausted(
-                    "Too many codes were wrong. Try again in " + text(delay) + ", or use a recovery code.");
+            throw ControlFailure.exhausted(refusal(code, delay));
         }
         var failed = FactorCodes.failed(user.getSecondFactor(), now);
         changes.update(user.toBuilder().setSecondFactor(failed).build());
         changes.audit(entry("WrongCode", user, failed.getFailures() + " in a row, with the right password"));
-        return new Checked<>(Optional.empty());
+        return new Checked<>(Optional.empty(), refusal(code, FactorCodes.delay(failed, now)));
+    }
+
+    /** During a delay the app's codes are not checked, so the text cannot say whether this one was right. */
+    private static String refusal(String code, Duration delay) {
+        if (FactorCodes.isLikeRecoveryCode(code)) {
+            return "The recovery code is wrong, or has been used. Each works only once: use another one.";
+        }
+        return delay.isPositive()
+                ? "Too many codes were wrong. Try again in " + text(delay) + ", or use a recovery code."
+                : "The code is wrong, or has been used. Try the next one.";
     }
 
     private static String text(Duration delay) {

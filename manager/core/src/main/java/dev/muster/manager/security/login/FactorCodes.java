@@ -85,6 +85,11 @@ public final class FactorCodes {
                 : Optional.empty();
     }
 
+    /** Whether it has the form of a recovery code. */
+    public static boolean isLikeRecoveryCode(String code) {
+        return plain(code).length() == RECOVERY_BYTES * Byte.SIZE / 5;
+    }
+
     public static SecondFactor failed(SecondFactor factor, Instant now) {
         return factor.toBuilder()
                 .setFailures(factor.getFailures() + 1)
