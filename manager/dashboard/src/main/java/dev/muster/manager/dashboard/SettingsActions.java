@@ -12,6 +12,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.form.Sizes;
 import dev.muster.manager.dashboard.view.FormFields;
@@ -194,7 +195,11 @@ record SettingsActions(Calls calls) {
     }
 
     private Outcome test() {
-        calls.testNotification();
+        try {
+            calls.testNotification();
+        } catch (ControlFailure failure) {
+            throw new ControlFailure(failure.code(), Words.capitalized(failure.text()));
+        }
         var cluster = cluster();
         boolean failed = !ReceiverHealth.of(cluster).isEmpty();
         return new Done("The test message was delivered to " + Words.list(ClusterSettings.receivers(cluster.getSpec()))

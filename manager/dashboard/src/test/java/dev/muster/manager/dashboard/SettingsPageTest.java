@@ -285,7 +285,8 @@ class SettingsPageTest {
         assertThat(post("test-notification", Map.of())).contains("was delivered to notify.");
         save("notifications", "url", URL + "2", "notify", "NOTIFY");
         receiverFailure = Optional.of(new Webhooks.Failure("status 404", false));
-        assertThatThrownBy(() -> post("test-notification", Map.of())).hasMessageContaining("to notify: status 404");
+        assertThatThrownBy(() -> post("test-notification", Map.of()))
+                .hasMessageContaining("The test message was not delivered to notify: status 404");
         assertThat(posted).containsExactly(URL, URL + "2");
         assertThat(page()).contains("Not delivered to notify", "Notifications need attention.");
         post("receivers", form("receivers"));
