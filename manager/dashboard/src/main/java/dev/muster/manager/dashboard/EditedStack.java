@@ -248,7 +248,14 @@ final class EditedStack {
 
     private String relative(String path) {
         String relative = path.startsWith(directory) ? path.substring(directory.length()) : path;
-        return sources.stream().anyMatch(source -> source.text().contains(" " + path)) ? path : relative;
+        // The absolute path may also be a place in a container, such as the target of a config.
+        var asRelative = Pattern.compile("[\\s\"'\\[,](\\./)?" + Pattern.quote(relative));
+        return sources.stream().anyMatch(source -> source.text().contains(" " + path))
+                        && sources.stream()
+                                .noneMatch(source ->
+                                        asRelative.matcher(source.text()).find())
+                ? path
+                : relative;
     }
 
     private Source source(String variable, List<Problem> problems) {

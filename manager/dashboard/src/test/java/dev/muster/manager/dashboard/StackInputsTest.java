@@ -85,6 +85,21 @@ class StackInputsTest {
         fields.putAll(Map.of("variable.PASSWORD", "first-password", "variable.TOKEN", "first-token"));
     }
 
+    @Test
+    void aFileKeepsItsRelativeNameIfItsTargetIsTheSameNameInTheRoot() {
+        fields.put("file", """
+                services:
+                  web:
+                    image: nginx
+                    configs: [{source: member, target: /member.sh}, other]
+                configs:
+                  member: {file: ./member.sh}
+                  other: {file: /other.sh}
+                """);
+
+        assertThat(inputs()).containsExactlyInAnyOrder("member.sh NEEDED", "/other.sh NEEDED");
+    }
+
     private ContainerSpec web() {
         return cluster.state()
                 .serviceNamed("shop_web")
