@@ -39,14 +39,15 @@
         reaches the file, so save any others separately.
       @endif
       To keep it,
-      @if(!plan.file().variables().isEmpty())
-        change ${StackFileEdit.named(plan.file().variables())} in that deploy, or
+      @if(plan.file().variables().isEmpty())
+        make the changes below in <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
+      @else
+        change ${StackFileEdit.named(plan.file().variables())} in that deploy.
       @endif
-      make the changes below in
-      <a href="/stacks/${Query.encoded(stack)}/deploy">the stack's file</a>.
     </p>
   @endfor
-  @if(!plan.lines().isEmpty())
+  <%-- The lines would put the variable's value into the file. --%>
+  @if(!plan.lines().isEmpty() && plan.file().variables().isEmpty())
     <details data-part="lines" open>
       <summary>Lines for the stack file</summary>
       @template.command(text = plan.lines())
