@@ -65,6 +65,6 @@ step("the overview and the stack's page tell of the rollback", async () => {
   await visit("Overview");
   await main.getByRole("heading", { name: "myapp has a deploy that was rolled back", level: 3 }).waitFor();
   await search("myapp");
-  await main.getByRole("row", { name: /^#2 .*DB_HOST.*Rolled back.*the canaries failed (\d+) of \1 / }).waitFor();
+  await main.getByRole("row", { name: /^#6 .*DB_HOST.*Rolled back.*the canaries failed (\d+) of \1 / }).waitFor();
   await inspect("rolled-back");
 });

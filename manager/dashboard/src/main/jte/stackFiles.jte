@@ -9,7 +9,7 @@
       <span>
         @if(view.deployed().isPresent())
           !{var deployed = view.deployed().get();}
-          !{var verb = deployed.edited() ? "changed by a form" : "deployed";}
+          !{var verb = deployed.edited() ? "changed" : "deployed";}
           ${verb} at ${deployed.at().clock()}${deployed.by().isEmpty() ? "" : " by " + deployed.by()}
         @endif
       </span>

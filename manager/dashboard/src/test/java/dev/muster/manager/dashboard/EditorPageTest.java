@@ -53,6 +53,6 @@ class EditorPageTest extends PagesScenario {
         cluster.replace(cluster.state().stacks().get("shop").toBuilder()
                 .addEdited(cluster.service("shop_web").getSpec())
                 .build());
-        assertThat(page(EDITOR)).contains("as changed by a form at ").doesNotContain("as deployed at ");
+        assertThat(page(EDITOR)).contains("as changed at ").doesNotContain("as deployed at ");
     }
 }

@@ -65,7 +65,7 @@ class StackFileChangeTest extends StackFileScenario {
                   muster.backup: '@daily'
             """);
         assertThat(preview(file()).changes()).isEmpty();
-        assertThat(page("stacks/shop")).contains("changed by a form at").doesNotContain(UNSAVED);
+        assertThat(page("stacks/shop")).contains("(by a form)", "changed at").doesNotContain(UNSAVED);
     }
 
     @Test
@@ -161,7 +161,9 @@ class StackFileChangeTest extends StackFileScenario {
         String plan = plan(Map.of(row("env", "DB") + "value", "swordfish"));
         save(plan);
 
-        assertThat(plan).contains("change the variable PASSWORD in that deploy");
+        assertThat(plan)
+                .contains("change the variable PASSWORD in that deploy")
+                .doesNotContain("Lines for the stack file");
         assertThat(page("stacks/shop"))
                 .contains("The file takes DB from the variable PASSWORD")
                 .doesNotContain("${DB", "Remove services", "swordfish", "hunter22");

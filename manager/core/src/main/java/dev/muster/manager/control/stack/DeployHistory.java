@@ -102,12 +102,13 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
                 spec.clear().mergeFrom(now);
                 deploy.addServices(part(service.get(), Optional.empty()))
                         .addChanges(describe(
-                                name,
-                                new Differences(id -> id, false)
-                                        .between(service.get().getPreviousSpec(), now)));
+                                        name,
+                                        new Differences(id -> id, false)
+                                                .between(service.get().getPreviousSpec(), now))
+                                + " (by a form)");
             }
         }
-        changes.create(numbered(deploy.addChanges("(by a form)"), last.getNumber() + 1));
+        changes.create(numbered(deploy, last.getNumber() + 1));
     }
 
     private DeployRecord numbered(DeployRecord.Builder deploy, long number) {

@@ -72,7 +72,7 @@ public record DeployView(
 
     private static String note(PageModel model, Stack stack) {
         String actor = stack.getActor().getName();
-        return (stack.getEditedCount() > 0 ? "as changed by a form at " : "as deployed at ")
+        return (stack.getEditedCount() > 0 ? "as changed at " : "as deployed at ")
                 + model.age(stack.getMeta().getUpdatedAt()).clock()
                 + (actor.isEmpty() ? "" : " by " + actor);
     }
