@@ -161,7 +161,7 @@ test("a user replaces the second factor with a recovery code, and needs a valid 
   await ann.locator("#turn-off").getByLabel("Current password").fill(PASSWORD);
   await ann.getByLabel("Code", { exact: true }).fill(recovery[2]);
   await press(ann, "Turn off");
-  await ann.getByText("The code is wrong").waitFor();
+  await ann.getByText("The recovery code is wrong").waitFor();
   await ann.keyboard.press("Escape");
 });
 
