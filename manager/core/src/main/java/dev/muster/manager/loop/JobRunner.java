@@ -83,15 +83,24 @@ public final class JobRunner implements LeaderJob.Runs, AutoCloseable {
             while (!term.isClosed()) {
                 boolean busy = pass();
                 long start = nanos();
-                while (!term.awaitClosed(MIN_INTERVAL) && !hasNews(states.current()) && !passed(INTERVAL, start)) {
-                    if (!busy) {
-                        var _ = states.await(this::hasNews, INTERVAL.minus(MIN_INTERVAL.multipliedBy(2)));
-                    }
+                if (busy) {
+                    awaitRuns(term, start);
+                } else if (!job.watchesState()) {
+                    var _ = term.awaitClosed(INTERVAL);
+                } else if (states.await(this::hasNews, INTERVAL).isPresent()) {
+                    var _ = term.awaitClosed(MIN_INTERVAL.minusNanos(nanos() - start));
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void awaitRuns(LeaderTerm term, long startNanos) throws InterruptedException {
+        boolean due;
+        do {
+            due = term.awaitClosed(MIN_INTERVAL) || hasNews(states.current()) || passed(INTERVAL, startNanos);
+        } while (!due);
     }
 
     private boolean hasNews(ClusterState state) {
