@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * failure ends it. Only the fleet's thread uses this.
  */
 final class SimulatedSession {
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
     private static final double JITTER = 0.2;
 
     /** Leaves the assignments encoded, for {@link ReceivedSet}. */

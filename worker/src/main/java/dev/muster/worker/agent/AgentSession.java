@@ -39,11 +39,11 @@ import java.util.concurrent.atomic.AtomicReference;
 final class AgentSession {
     private static final Logger LOG = System.getLogger(AgentSession.class.getName());
 
-    /** A manager commits before it answers. */
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
-
-    /** A first report of volumes may take thousands of entries in the log. */
-    private static final Duration VOLUMES_TIMEOUT = Duration.ofMinutes(1);
+    /**
+     * A manager commits before it answers. Heartbeats notice one that is gone. One that is only busy would get a
+     * registration, a full set of assignments and the same report again from each agent that gives up.
+     */
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(5);
 
@@ -329,7 +329,7 @@ final class AgentSession {
             var request =
                     ReportVolumesRequest.newBuilder().setSessionId(sessionId).setReport(report);
             try {
-                return link.call(VOLUMES_TIMEOUT, manager -> manager.reportVolumes(request.build()));
+                return link.call(CALL_TIMEOUT, manager -> manager.reportVolumes(request.build()));
             } catch (LinkFailure e) {
                 if (!e.unknownCall()) {
                     throw e;
