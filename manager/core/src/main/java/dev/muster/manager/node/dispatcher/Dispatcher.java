@@ -161,7 +161,7 @@ final class Dispatcher implements AutoCloseable {
     void passHeartbeats() {
         hosts.pass();
         fences.pass(this::feed);
-        presence.pass(nodeId -> endSession(nodeId, DispatcherStatus.over("no heartbeat in time: register again")));
+        presence.pass(states.current(), id -> endSession(id, DispatcherStatus.over("no heartbeat: register again")));
     }
 
     /**

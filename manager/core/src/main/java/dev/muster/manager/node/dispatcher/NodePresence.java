@@ -53,6 +53,7 @@ final class NodePresence {
     static final String ABSENT_MESSAGE = "node is currently trying to find new manager";
     static final String SILENT_MESSAGE = "heartbeat failure";
     static final String NEVER_HEARD_MESSAGE = "heartbeat failure for node in \"unknown\" state";
+    static final String WAITING_MESSAGE = "heartbeat failure of many nodes: their tasks are replaced gradually";
     static final String NOT_BACK_MESSAGE = "its daemon was stopped and has not come back";
 
     /** How often a node that has announced a restart is checked: it may be drained meanwhile. */
@@ -69,6 +70,10 @@ final class NodePresence {
     private final Heartbeats heartbeats;
     private final AgentConnections connections;
     private final LongSupplier nanoTime;
+    private final DownLimit limit;
+
+    /** The nodes that wait for the limit, with the message that each will get. Only the thread of the passes uses this. */
+    private final Map<String, String> silentNodes = new TreeMap<>();
 
     /** The nodes that keep their last state for now, and until when. Only the thread of the passes uses these. */
     private List<String> presumed = List.of();
@@ -91,6 +96,7 @@ final class NodePresence {
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
         this.nanoTime = nanoTime;
+        this.limit = new DownLimit(nanoTime);
         this.heartbeats = new Heartbeats(nanoTime);
         this.connections = new AgentConnections(nanoTime);
         for (var node : state.nodes().values()) {
@@ -191,10 +197,10 @@ final class NodePresence {
     /**
      * Checks all nodes once.
      *
-     * @param silent called for each node just before it is marked as down
+     * @param silent called for each node that has been silent for too long, before it is marked as down
      */
-    void pass(Consumer<String> silent) {
-        markDown(silent);
+    void pass(ClusterState state, Consumer<String> silent) {
+        markDown(state.nodes().size(), silent);
         presumed = unheard(presumed);
         long until = presumed.size() < CROWD ? fewPresumedUntilNanos : presumedUntilNanos;
         if (!presumed.isEmpty() && nanoTime.getAsLong() - until >= 0) {
@@ -223,20 +229,38 @@ final class NodePresence {
         }
     }
 
-    private void markDown(Consumer<String> silent) {
+    private void markDown(int clusterSize, Consumer<String> silent) {
         var nodes = new TreeMap<String, List<String>>();
         for (var node : heartbeats.takeSilent()) {
-            returning.remove(node.nodeId());
-            var grace = registering.containsKey(node.nodeId()) ? Optional.of(RETRY) : reports.graceLeft(node.nodeId());
+            var id = node.nodeId();
+            returning.remove(id);
+            var grace = registering.containsKey(id) ? Optional.of(RETRY) : reports.graceLeft(id);
             if (grace.isPresent()) {
-                heartbeats.expectIfSilent(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));
+                heartbeats.expectIfSilent(id, Collections.min(List.of(grace.get(), RESTART_CHECK)));
                 continue;
             }
-            nodes.computeIfAbsent(message(node), _ -> new ArrayList<>()).add(node.nodeId());
-            connections.forget(node.nodeId());
-            silent.accept(node.nodeId());
-            LOG.log(INFO, "node {0} is silent", node.nodeId());
+            var message = silentNodes.get(id);
+            if (message == null) {
+                message = message(node);
+                connections.forget(id);
+                silent.accept(id);
+                LOG.log(INFO, "node {0} is silent", id);
+            }
+            if (limit.admit(clusterSize)) {
+                silentNodes.remove(id);
+                nodes.computeIfAbsent(message, _ -> new ArrayList<>()).add(id);
+            } else {
+                silentNodes.put(id, message);
+                heartbeats.expectIfSilent(id, RETRY);
+            }
         }
+        // A node that has registered meanwhile starts anew.
+        silentNodes.keySet().removeIf(id -> heartbeats.registered(id) || !heartbeats.alive(id));
+        reports.move(
+                silentNodes.keySet(),
+                NodeState.NODE_DISCONNECTED,
+                WAITING_MESSAGE,
+                node -> node.getStatus().getState() == NodeState.NODE_READY && !heartbeats.registered(node.getId()));
         nodes.forEach((message, nodeIds) -> {
             var failed = reports.move(nodeIds, NodeState.NODE_DOWN, message, node -> !heartbeats.alive(node.getId()));
             failed.stream()

@@ -43,8 +43,8 @@ class ReturningCrowdTest {
             fixture.agent(node);
         }
 
-        assertThat(after(9, nodes.getLast())).isEqualTo(NodeState.NODE_DISCONNECTED);
-        assertThat(after(1, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
+        assertThat(after(9, nodes.get(10))).isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(after(1, nodes.get(10))).isEqualTo(NodeState.NODE_DOWN);
     }
 
     @Test
@@ -57,7 +57,7 @@ class ReturningCrowdTest {
             fixture.dispatcher.heartbeat(agent.nodeId, agent.session.id());
         }
 
-        assertThat(after(10, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
+        assertThat(after(10, nodes.get(10))).isEqualTo(NodeState.NODE_DOWN);
     }
 
     @Test
@@ -65,6 +65,35 @@ class ReturningCrowdTest {
         var nodes = disconnect(NodePresence.CROWD);
 
         assertThat(after(15, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void mostNodesAreMarkedDownGraduallyAndThoseThatComeBackKeepTheirTasks() {
+        var nodes = IntStream.range(FIRST, FIRST + 200)
+                .mapToObj(number -> Cluster3.node(number, List.of()))
+                .toList();
+        nodes.forEach(fixture.cluster::create);
+        var ids = nodes.stream()
+                .map(node -> fixture.agent(node.getId()).nodeId)
+                .sorted()
+                .toList();
+
+        assertThat(after(15, ids.getLast())).as("gets no new tasks").isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(down(ids)).isEqualTo(40);
+        fixture.pass(Duration.ofSeconds(5));
+        assertThat(down(ids)).isEqualTo(50);
+
+        var back = fixture.agent(ids.getLast());
+        for (int seconds = 0; seconds < 80; seconds += 5) {
+            assertThat(after(5, back.nodeId)).isEqualTo(NodeState.NODE_READY);
+            fixture.dispatcher.heartbeat(back.nodeId, back.session.id());
+        }
+        assertThat(down(ids)).isEqualTo(199);
+        assertThat(after(15, back.nodeId)).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    private long down(List<String> ids) {
+        return ids.stream().filter(id -> after(0, id) == NodeState.NODE_DOWN).count();
     }
 
     @Test
