@@ -7,6 +7,9 @@
 #       private memory and the command line's wall time. With --against, a manager of a Docker Swarm of three managers,
 #       both clusters do the same work in turns, Muster has three managers too, and only the times are measured.
 #       The hosts use the Debian package with its own Java runtime and start-up cache; the package is built if it is missing or old
+#   bench.sh idle [--against SOCKET[=IMAGE]] [--minutes N] [--dir DIR]
+#       three managers from the package with 30 tasks, after N quiet minutes (10): each daemon's processor time, wakeups and
+#       private memory, and the time to list the services by API and by command. With --against, also for that dockerd
 #   bench.sh pull [--rounds N] [--dir DIR]
 #       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link.
 #       Then the time until a new image of 100 MB runs on three nodes: shared, in turns with a push and three pulls
@@ -150,7 +153,7 @@ prepare() {
 
 clean_up() {
     "$deploy/cluster.sh" down --dir "$dir"
-    case $name in start | fleet | bridge) rm -rf "$MUSTER_PACKAGE" ;; esac
+    case $name in start | idle | fleet | bridge) rm -rf "$MUSTER_PACKAGE" ;; esac
 }
 
 # number OPTION VALUE: checks that the value is a number of up to seven digits.
@@ -193,6 +196,7 @@ start)
     ;;
 net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge | encrypted) shape=(--managers 1 --workers 0) ;;
+idle) shape=(--managers 3 --workers 0) ;;
 zero-loss | addresses) shape=(--managers 3 --workers 1) ;;
 failover) shape=(--managers 3 --workers 2) load=${load:-600} ;;
 pull | raft) shape=(--managers 3 --workers 0 --no-images) load=${load:-20} ;;
@@ -224,12 +228,12 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, failover, zero-loss, routes, addresses, releases, encrypted, migrate, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, idle, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, failover, zero-loss, routes, addresses, releases, encrypted, migrate, soak" ;;
 esac
 need_root
 prepare
 if [ -z "$dir" ]; then
-    case $name in start | fleet | bridge) take_package ;; esac
+    case $name in start | idle | fleet | bridge) take_package ;; esac
     dir=$(mktemp -d /tmp/mub.XXXX)
     trap clean_up EXIT
     "$deploy/cluster.sh" up --dir "$dir" "${shape[@]}"
