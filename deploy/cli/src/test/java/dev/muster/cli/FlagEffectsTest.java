@@ -74,6 +74,7 @@ class FlagEffectsTest {
             "container exec --detach-keys",
             "backup target --yes",
             "node rm --yes",
+            "stack rm --yes",
             "swarm init --yes",
             "swarm leave --yes",
             "swarm restore --yes",

@@ -317,6 +317,7 @@ class StackTest {
 
         assertThat(daemon.onTerminal("stack rm s", "n").out()).isEqualTo("The only copy.\nRemove s? [y/N] ");
         assertThat(daemon.onTerminal("stack rm s", "y").out()).endsWith("[y/N] Removing service s_web\n");
+        assertThat(daemon.onTerminal("stack rm --yes s", "").out()).isEqualTo("Removing service s_web\n");
         assertThat(run("stack rm s").out()).isEqualTo("Removing service s_web\n");
     }
 
