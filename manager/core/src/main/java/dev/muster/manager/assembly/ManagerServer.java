@@ -2,6 +2,7 @@ package dev.muster.manager.assembly;
 
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.LeaderNotice;
+import dev.muster.api.ReadsGrpc;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.node.dispatcher.LeadersEndpoint;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The gRPC server of a manager. Calls run on virtual threads, so they may block. The event loops, which are the
- * daemon's, move bytes and answer heartbeats, which thus need no thread and wait behind no other call.
+ * daemon's, move bytes and answer heartbeats and questions for the term, which thus wait behind no other call.
  */
 final class ManagerServer implements AutoCloseable {
     /** A connection belongs to one node: it has a session, assignments, logs and a few calls open at a time. */
@@ -52,6 +54,11 @@ final class ManagerServer implements AutoCloseable {
 
     /** The time for requests that are on their way when the server closes. */
     private static final long CLOSE_POLL_MILLIS = 20;
+
+    /** These never block. */
+    private static final Set<String> ANSWERED_AT_ONCE = Set.of(
+            DispatcherGrpc.getHeartbeatMethod().getFullMethodName(),
+            ReadsGrpc.getTermMethod().getFullMethodName());
 
     private final InetSocketAddress listen;
     private final Server server;
@@ -112,7 +119,7 @@ final class ManagerServer implements AutoCloseable {
 
     private Executor executor(ServerCall<?, ?> call, Metadata headers) {
         var method = RelayedCalls.original(call.getMethodDescriptor().getFullMethodName());
-        return method.equals(DispatcherGrpc.getHeartbeatMethod().getFullMethodName()) ? Runnable::run : calls;
+        return ANSWERED_AT_ONCE.contains(method) ? Runnable::run : calls;
     }
 
     /** Says which leader this manager hears now. One thread. */

@@ -1,6 +1,8 @@
 package dev.muster.manager.consensus.peer;
 
+import dev.muster.api.TermResponse;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipCheck {
     /** A member's answer. */
-    record Answer(long epoch, String member, long term) {}
+    record Answer(long epoch, String member, long term) {
+        static Answer of(TermResponse response) {
+            return new Answer(response.getEpoch(), response.getRaftMemberId(), response.getTerm());
+        }
+    }
 
     /** The way to the other members. */
     interface Poll {
@@ -56,6 +62,30 @@ final class LeadershipCheck {
         return mine.result;
     }
 
+    /** The same for another member's read. If the two are a majority, nobody else is asked. */
+    CompletableFuture<Long> leadingTerm(Answer reader) {
+        long term = ownTerm();
+        return agrees(reader, term) && isMajority(Set.copyOf(List.of(log.member(), reader.member())))
+                ? CompletableFuture.completedFuture(term)
+                : leadingTerm();
+    }
+
+    /** A leadership is closed a moment after this member has voted for another. */
+    private long ownTerm() {
+        long term = log.leadingTerm();
+        return log.term() == term ? term : 0;
+    }
+
+    private boolean agrees(Answer answer, long term) {
+        return term != 0 && answer.epoch() == log.epoch() && answer.term() == term;
+    }
+
+    private boolean isMajority(Set<String> members) {
+        return log.voters().stream()
+                .allMatch(
+                        voters -> 2 * voters.stream().filter(members::contains).count() > voters.size());
+    }
+
     private void goOn() {
         Round waiting;
         synchronized (this) {
@@ -78,7 +108,7 @@ final class LeadershipCheck {
         void begin() {
             var others = new HashSet<String>();
             synchronized (this) {
-                term = log.leadingTerm();
+                term = ownTerm();
                 log.voters().forEach(others::addAll);
                 others.remove(log.member());
                 agreeing.add(log.member());
@@ -91,7 +121,7 @@ final class LeadershipCheck {
         private void onAnswer(String member, Optional<Answer> answer) {
             synchronized (this) {
                 outstanding--;
-                answer.filter(one -> one.epoch() == log.epoch() && one.member().equals(member) && one.term() == term)
+                answer.filter(one -> one.member().equals(member) && agrees(one, term))
                         .ifPresent(one -> agreeing.add(member));
             }
             settle();
@@ -101,8 +131,7 @@ final class LeadershipCheck {
         private void settle() {
             long outcome;
             synchronized (this) {
-                boolean agreed =
-                        term != 0 && log.voters().stream().allMatch(voters -> 2 * count(voters) > voters.size());
+                boolean agreed = term != 0 && isMajority(agreeing);
                 if (over || !(agreed || term == 0 || outstanding == 0)) {
                     return;
                 }
@@ -111,10 +140,6 @@ final class LeadershipCheck {
             }
             result.complete(outcome);
             goOn();
-        }
-
-        private long count(Set<String> voters) {
-            return voters.stream().filter(agreeing::contains).count();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.consensus.peer;
 
 import dev.muster.api.ReadIndexRequest;
 import dev.muster.api.ReadsGrpc;
+import dev.muster.api.TermResponse;
 import dev.muster.host.Backoff;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
@@ -11,9 +12,11 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads that see every change that was acknowledged before. The leader reports its commit index and confirms that it
@@ -73,7 +76,7 @@ public final class LinearizableReads {
      */
     public ClusterState read() {
         try {
-            long index = log.leadingTerm() != 0 ? index() : leaderIndex();
+            long index = log.leadingTerm() != 0 ? index(check::leadingTerm) : leaderIndex();
             awaitApplied(index);
             return states.current();
         } catch (InterruptedException e) {
@@ -103,14 +106,18 @@ public final class LinearizableReads {
      *
      * @throws ReadFailedException if this manager does not lead, or cannot confirm that it does
      */
-    long index() throws InterruptedException {
+    long index(TermResponse reader) throws InterruptedException {
+        return index(() -> check.leadingTerm(LeadershipCheck.Answer.of(reader)));
+    }
+
+    private long index(Supplier<Future<Long>> confirmedTerm) throws InterruptedException {
         long term = log.leadingTerm();
         long committed = log.committedIndex();
         if (term == 0) {
             throw new ReadFailedException("this manager does not lead");
         }
         try {
-            if (check.leadingTerm().get(CHECK.toMillis(), TimeUnit.MILLISECONDS) == term) {
+            if (confirmedTerm.get().get(CHECK.toMillis(), TimeUnit.MILLISECONDS) == term) {
                 return committed;
             }
             throw new ReadFailedException("no majority of managers confirms that this one is still the leader");
@@ -122,7 +129,16 @@ public final class LinearizableReads {
         }
     }
 
-    /** Asks the leader for the index. The leader also announces to all members that it is committed. */
+    /** The newest term that this manager has heard of. */
+    TermResponse term() {
+        return TermResponse.newBuilder()
+                .setEpoch(log.epoch())
+                .setRaftMemberId(log.member())
+                .setTerm(log.term())
+                .build();
+    }
+
+    /** Asks the leader for the index. If this manager does not know that it is committed, the leader announces it. */
     private long leaderIndex() {
         var channel = link.channel()
                 .orElseThrow(() -> new ReadFailedException(
@@ -135,6 +151,8 @@ public final class LinearizableReads {
                                     .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
                                     .readIndex(ReadIndexRequest.newBuilder()
                                             .setEpoch(log.epoch())
+                                            .setCaller(term())
+                                            .setCommittedIndex(log.committedIndex())
                                             .build()),
                             log::term)
                     .getIndex();

@@ -1,5 +1,6 @@
 package dev.muster.manager.consensus.peer;
 
+import dev.muster.host.ThreadPriority;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import io.grpc.ConnectivityState;
@@ -28,6 +29,7 @@ public final class PeerLinks implements AutoCloseable {
 
     public PeerLinks(TlsContexts tls) {
         this.tls = tls;
+        loop.execute(ThreadPriority::raise);
     }
 
     /** A channel to the manager at HOST:PORT; empty when this is closed. */

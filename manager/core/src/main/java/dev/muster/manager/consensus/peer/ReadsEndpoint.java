@@ -28,10 +28,13 @@ public final class ReadsEndpoint extends ReadsGrpc.ReadsImplBase {
                     .asRuntimeException());
             return;
         }
-        log.announceCommitted();
+        if (request.getCommittedIndex() < log.committedIndex()) {
+            log.announceCommitted();
+        }
         try {
-            responses.onNext(
-                    ReadIndexResponse.newBuilder().setIndex(reads.index()).build());
+            responses.onNext(ReadIndexResponse.newBuilder()
+                    .setIndex(reads.index(request.getCaller()))
+                    .build());
             responses.onCompleted();
         } catch (ReadFailedException e) {
             responses.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
@@ -43,11 +46,7 @@ public final class ReadsEndpoint extends ReadsGrpc.ReadsImplBase {
 
     @Override
     public void term(TermRequest request, StreamObserver<TermResponse> responses) {
-        responses.onNext(TermResponse.newBuilder()
-                .setEpoch(log.epoch())
-                .setRaftMemberId(log.member())
-                .setTerm(log.term())
-                .build());
+        responses.onNext(reads.term());
         responses.onCompleted();
     }
 }

@@ -26,6 +26,7 @@ record TermPoll(PeerLinks links, Function<String, Optional<String>> address) imp
             return;
         }
         ReadsGrpc.newStub(channel.get())
+                .withExecutor(Runnable::run)
                 .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .term(TermRequest.getDefaultInstance(), new Once(callback));
     }
@@ -47,8 +48,7 @@ record TermPoll(PeerLinks links, Function<String, Optional<String>> address) imp
 
         @Override
         public void onNext(TermResponse response) {
-            complete(Optional.of(
-                    new LeadershipCheck.Answer(response.getEpoch(), response.getRaftMemberId(), response.getTerm())));
+            complete(Optional.of(LeadershipCheck.Answer.of(response)));
         }
 
         @Override

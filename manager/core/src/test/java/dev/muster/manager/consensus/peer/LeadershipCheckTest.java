@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Manager "a", which led in term 3 of epoch 7, and the requests with which it checks its leadership at the other
@@ -113,6 +115,36 @@ class LeadershipCheckTest {
         log.leadingTerm = 0;
 
         assertThat(check.leadingTerm()).isCompletedWithValue(0L);
+    }
+
+    @Test
+    void norIsALeaderThatHasJustVotedForAnother() {
+        log.term = 4;
+
+        assertThat(check.leadingTerm()).isCompletedWithValue(0L);
+        assertThat(check.leadingTerm(new Answer(7, "b", 3))).isCompletedWithValue(0L);
+    }
+
+    @Test
+    void aReaderThatMakesTheMajorityIsEnough() {
+        assertThat(check.leadingTerm(new Answer(7, "b", 3))).isCompletedWithValue(3L);
+        assertThat(questions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7, b, 4, a b c",
+        "8, b, 3, a b c",
+        "7, a, 3, a b c",
+        "7, d, 3, a b c",
+        "0, '', 0, a b c",
+        "7, b, 3, a b c d"
+    })
+    void forAnyOtherReaderTheMembersAreAsked(long epoch, String member, long term, String voters) {
+        log.voters = List.of(Set.of(voters.split(" ", -1)));
+
+        assertThat(check.leadingTerm(new Answer(epoch, member, term))).isNotDone();
+        assertThat(questions).extracting(Question::member).contains("b", "c");
     }
 
     @Test
