@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,29 +26,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Touched {
     public static final Touched NOTHING = new Collector().touched();
-    public static final Touched EVERYTHING = new Touched(true, Collector.ofAllParts());
+    public static final Touched EVERYTHING = new Touched(true, List.of(), 0);
 
     /** Ids kept before everything counts as touched: a full pass costs less than sets of this size (some megabytes). */
     static final int MAX_KEYS = 20_000;
 
     private final boolean everything;
-    private final Map<Kind, SortedSet<String>> ids;
-    private final int size;
-    private final SortedSet<String> services;
-    private final SortedSet<String> nodes;
-    private final SortedSet<String> roomierNodes;
-    private final SortedSet<String> disturbedNodes;
-    private final Set<TouchedPart> parts;
 
-    private Touched(boolean everything, Collector found) {
+    /** One for each step of the state. Every loop has a union of its own, and most read little of it. */
+    private final List<Collector> steps;
+
+    private final int size;
+    private final Map<Object, SortedSet<String>> merged = new ConcurrentHashMap<>();
+
+    private Touched(boolean everything, List<Collector> steps, int size) {
         this.everything = everything;
-        this.ids = found.ids;
-        this.size = found.size();
-        this.services = found.services;
-        this.nodes = found.nodes;
-        this.roomierNodes = found.roomierNodes;
-        this.disturbedNodes = found.disturbedNodes;
-        this.parts = found.parts;
+        this.steps = steps;
+        this.size = size;
     }
 
     /** The objects that differ between two states, however many they are. */
@@ -80,33 +77,35 @@ public final class Touched {
 
     public SortedSet<ObjectKey> keys() {
         var keys = new TreeSet<ObjectKey>();
-        ids.forEach((kind, ofKind) -> ofKind.forEach(id -> keys.add(new ObjectKey(kind, id))));
+        for (var step : steps) {
+            step.ids.forEach((kind, ofKind) -> ofKind.forEach(id -> keys.add(new ObjectKey(kind, id))));
+        }
         return Collections.unmodifiableSortedSet(keys);
     }
 
     /** The ids of touched objects of a kind, deleted ones too. */
     public SortedSet<String> ids(Kind kind) {
-        return Collections.unmodifiableSortedSet(ids.getOrDefault(kind, Collections.emptySortedSet()));
+        return merged(kind, step -> step.ids.getOrDefault(kind, Collections.emptySortedSet()));
     }
 
     /** Whether an object of the kind was touched, or may have been. */
     public boolean touches(Kind kind) {
-        return everything || ids.containsKey(kind);
+        return everything || steps.stream().anyMatch(step -> step.ids.containsKey(kind));
     }
 
     /** Whether this part of the state was touched, or may have been. */
     public boolean touches(TouchedPart part) {
-        return parts.contains(part);
+        return everything || steps.stream().anyMatch(step -> step.parts.contains(part));
     }
 
     /** Services that were touched themselves or by way of their tasks and revisions, deleted ones too. */
     public SortedSet<String> services() {
-        return Collections.unmodifiableSortedSet(services);
+        return merged("services", step -> step.services);
     }
 
     /** Nodes that were touched themselves or by way of their tasks, deleted ones too. */
     public SortedSet<String> nodes() {
-        return Collections.unmodifiableSortedSet(nodes);
+        return merged("nodes", step -> step.nodes);
     }
 
     /**
@@ -114,7 +113,7 @@ public final class Touched {
      * a network, or a task of theirs was told to stop or has ended.
      */
     public SortedSet<String> roomierNodes() {
-        return Collections.unmodifiableSortedSet(roomierNodes);
+        return merged("roomierNodes", step -> step.roomierNodes);
     }
 
     /**
@@ -122,7 +121,18 @@ public final class Touched {
      * the others, a loop needs to look only at the touched tasks.
      */
     public SortedSet<String> disturbedNodes() {
-        return Collections.unmodifiableSortedSet(disturbedNodes);
+        return merged("disturbedNodes", step -> step.disturbedNodes);
+    }
+
+    private SortedSet<String> merged(Object name, Function<Collector, SortedSet<String>> ofStep) {
+        if (steps.size() == 1) {
+            return Collections.unmodifiableSortedSet(ofStep.apply(steps.getFirst()));
+        }
+        return merged.computeIfAbsent(name, _ -> {
+            var all = new TreeSet<String>();
+            steps.forEach(step -> all.addAll(ofStep.apply(step)));
+            return Collections.unmodifiableSortedSet(all);
+        });
     }
 
     /** The union of these touched objects and the other ones. */
@@ -132,30 +142,26 @@ public final class Touched {
 
     /** The union of all given sets of touched objects. */
     public static Touched union(List<Touched> all) {
-        var some = all.stream().filter(one -> !one.nothing()).toList();
-        if (some.isEmpty()) {
-            return NOTHING;
+        var steps = new ArrayList<Collector>();
+        int size = 0;
+        var last = NOTHING;
+        for (var one : all) {
+            if (one.everything) {
+                return EVERYTHING;
+            }
+            if (!one.nothing()) {
+                steps.addAll(one.steps);
+                size += one.size;
+                last = one;
+            }
         }
-        if (some.size() == 1) {
-            return some.getFirst();
+        if (size == last.size) {
+            return last;
         }
-        if (some.stream().anyMatch(one -> one.everything)
-                || some.stream().mapToInt(Touched::size).sum() > MAX_KEYS) {
-            return EVERYTHING;
-        }
-        var collector = new Collector();
-        for (var one : some) {
-            one.ids.forEach((kind, ids) -> collector.ids(kind).addAll(ids));
-            collector.disturbedNodes.addAll(one.disturbedNodes);
-            collector.services.addAll(one.services);
-            collector.nodes.addAll(one.nodes);
-            collector.roomierNodes.addAll(one.roomierNodes);
-            collector.parts.addAll(one.parts);
-        }
-        return collector.touched();
+        return size > MAX_KEYS ? EVERYTHING : new Touched(false, steps, size);
     }
 
-    /** The number of keys that it holds. */
+    /** The number of keys that it holds. One that several steps have touched counts for each. */
     int size() {
         return size;
     }
@@ -173,12 +179,6 @@ public final class Touched {
         private final SortedSet<String> roomierNodes = new TreeSet<>();
         private final SortedSet<String> disturbedNodes = new TreeSet<>();
         private final Set<TouchedPart> parts = EnumSet.noneOf(TouchedPart.class);
-
-        private static Collector ofAllParts() {
-            var collector = new Collector();
-            collector.parts.addAll(EnumSet.allOf(TouchedPart.class));
-            return collector;
-        }
 
         private SortedSet<String> ids(Kind kind) {
             return ids.computeIfAbsent(kind, _ -> new TreeSet<>());
@@ -243,7 +243,7 @@ public final class Touched {
         }
 
         private Touched all() {
-            return new Touched(false, this);
+            return new Touched(false, List.of(this), size());
         }
 
         private void note(@Nullable Message object, boolean disturbs) {

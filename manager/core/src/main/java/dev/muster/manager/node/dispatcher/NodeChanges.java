@@ -133,12 +133,16 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 || is.isEmpty()
                 || TaskStates.ended(was.get()) != TaskStates.ended(is.get())
                 || !NodeItems.same(was.get(), is.get())) {
-            was.ifPresent(this::add);
-            is.ifPresent(this::add);
-            Stream.concat(was.stream(), is.stream())
-                    .flatMap(Leases::witnesses)
-                    .forEach(witness -> own.add(witness.getNodeId()));
-            Stream.concat(was.stream(), is.stream()).forEach(this::addStandbyNode);
+            was.ifPresent(this::addWithLease);
+            is.ifPresent(this::addWithLease);
+        }
+    }
+
+    private void addWithLease(Task task) {
+        add(task);
+        if (task.hasLease()) {
+            Leases.witnesses(task).forEach(witness -> own.add(witness.getNodeId()));
+            addStandbyNode(task);
         }
     }
 
