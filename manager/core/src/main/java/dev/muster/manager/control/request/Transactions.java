@@ -24,22 +24,34 @@ public final class Transactions {
     private final Writer writer;
     private final ClusterStates states;
     private final Signatures signatures;
+    private final ChangeQueue queue;
     private final Supplier<ChangeReport> report;
 
     public Transactions(Proposer proposer, ClusterStates states, Signatures signatures, InstantSource clock) {
-        this(new Writer(proposer, states, clock), states, signatures, () -> new ChangeReport(false));
+        this(
+                new Writer(proposer, states, clock),
+                states,
+                signatures,
+                new ChangeQueue(Runtime.getRuntime().availableProcessors(), ChangeQueue.MAX_WAITING),
+                () -> new ChangeReport(false));
     }
 
-    private Transactions(Writer writer, ClusterStates states, Signatures signatures, Supplier<ChangeReport> report) {
+    private Transactions(
+            Writer writer,
+            ClusterStates states,
+            Signatures signatures,
+            ChangeQueue queue,
+            Supplier<ChangeReport> report) {
         this.writer = writer;
         this.states = states;
         this.signatures = signatures;
+        this.queue = queue;
         this.report = report;
     }
 
     /** The same for one request, whose answer has the consequences of its change. Without a report, nobody sees them. */
     public Transactions reportingTo(ChangeReport receiver) {
-        return new Transactions(writer, states, signatures, () -> receiver);
+        return new Transactions(writer, states, signatures, queue, () -> receiver);
     }
 
     public Signatures signatures() {
@@ -65,6 +77,11 @@ public final class Transactions {
         }
     }
 
+    /** Runs the checks that come before a decision. Like it, they wait for their turn and must not block. */
+    public <T> T inTurn(Supplier<T> checks) {
+        return queue.run(checks);
+    }
+
     /** Commits a decision's change and returns the decision's result. */
     public <T> T commit(String origin, Writer.Decision<T> decision) {
         return checked(decision, each -> writer.commit(origin, each));
@@ -86,11 +103,11 @@ public final class Transactions {
     }
 
     private <T> T checked(Writer.Decision<T> decision, Function<Writer.Decision<T>, T> runner) {
-        Writer.Decision<T> reported = (state, changes) -> {
+        Writer.Decision<T> reported = (state, changes) -> queue.run(() -> {
             var result = decision.decide(state, changes);
             report.get().decided(state, changes);
             return result;
-        };
+        });
         return failing(() -> new SignatureCheck(signatures).run(reported, runner));
     }
 

@@ -82,8 +82,10 @@ public final class Services {
         // An invalid request is refused before a registry is asked.
         var before = transactions.read();
         var named = named(before, authorized);
-        ControlFailure.check(() -> ServiceSpecCheck.check(named));
-        check(before, named, "");
+        transactions.inTurn(() -> {
+            ControlFailure.check(() -> ServiceSpecCheck.check(named));
+            return check(before, named, "");
+        });
         NewSharers.refuseRename(before, named);
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);

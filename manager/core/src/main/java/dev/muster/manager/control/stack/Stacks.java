@@ -79,7 +79,8 @@ public final class Stacks {
         StackCheck.check(labelled.getStack());
         var before = transactions.read();
         // An invalid stack is refused before registries are asked.
-        plan(before, scratch(), labelled).decide(labelled.getStack().getServicesList(), labelled.getPrune());
+        transactions.inTurn(() ->
+                plan(before, scratch(), labelled).decide(labelled.getStack().getServicesList(), labelled.getPrune()));
         if (request.getDryRun() && request.getPlanBuilds()) {
             return ApplyStackResponse.newBuilder()
                     .setBuildPlan(BuiltImages.plan(before, labelled.getStack()))
