@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** For {@code deploy/bench.sh}: the processor time of API requests in a large cluster. Arguments: nodes, tasks. */
 public final class LargeApiMain {
@@ -36,6 +37,14 @@ public final class LargeApiMain {
 
     /** After this much processor time, a request is not repeated. */
     private static final long MAX_NANOS = 2_000_000_000L;
+
+    private static final String SERVICE = """
+        {"Name": "new-NUMBER", "TaskTemplate": {"ContainerSpec": {"Image": "busybox:1.36"}}}""";
+
+    private static final String WITH_PORT_AND_VOLUME = """
+        {"Name": "new-NUMBER", "EndpointSpec": {"Ports": [{"TargetPort": 80, "PublishedPort": NUMBER, "PublishMode": "host"}]},
+         "TaskTemplate": {"Placement": {"Constraints": ["node.labels.zone==z4"]},
+          "ContainerSpec": {"Image": "busybox:1.36", "Mounts": [{"Type": "volume", "Source": "new-NUMBER", "Target": "/data"}]}}}""";
 
     private interface Request {
         /** Returns the size of the answer. */
@@ -68,6 +77,11 @@ public final class LargeApiMain {
         for (String[] request : requests) {
             measure(request[0], () -> get(root, request[1]));
         }
+        var numbers = new AtomicInteger(10_000);
+        measure("service-create", () -> create(root, numbers.incrementAndGet(), SERVICE));
+        measure(
+                "service-create-with-a-port-and-a-volume",
+                () -> create(root, numbers.incrementAndGet(), WITH_PORT_AND_VOLUME));
         var viewer = router(state, new HttpCaller("viewer", UserRole.VIEWER, ""));
         measure("service-ls-of-a-viewer", () -> get(viewer, "/services?status=true"));
         measure(
@@ -93,10 +107,22 @@ public final class LargeApiMain {
     }
 
     private static long get(Router router, String target) throws IOException {
-        var exchange = new AskedExchange("GET", target, Map.of(), "").onlyCounting();
+        return answer(router, new AskedExchange("GET", target, Map.of(), ""), 200);
+    }
+
+    private static long create(Router router, int number, String spec) throws IOException {
+        var headers = Map.of("Content-Type", "application/json");
+        return answer(
+                router,
+                new AskedExchange("POST", "/services/create", headers, spec.replace("NUMBER", "" + number)),
+                201);
+    }
+
+    private static long answer(Router router, AskedExchange asked, int status) throws IOException {
+        var exchange = asked.onlyCounting();
         router.handle(exchange.at(exchange.path(), Map.of(DockerRequest.API_VERSION, "1.51")));
-        if (exchange.status() != 200) {
-            throw new IllegalStateException(target + " answers " + exchange.status());
+        if (exchange.status() != status) {
+            throw new IllegalStateException(exchange.path() + " answers " + exchange.status());
         }
         return exchange.answeredBytes();
     }

@@ -52,7 +52,7 @@ final class PortPool {
     static PortPool of(ClusterState state) {
         var nodes = state.nodes().values();
         var pool = new PortPool(OwnPorts.of(state.cluster(), state.managers().values()), nodes);
-        for (var service : state.services().values()) {
+        for (var service : state.selections().publishingServices().values()) {
             if (!service.getPendingDelete()) {
                 pool.take(service, service.getEndpoint().getPortsList());
             }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param globalServices services and jobs with a task on each node, unless they are being removed or between runs
  * @param failoverServices services with the label for failovers
+ * @param publishingServices services with ports
  * @param ingressNetworks except those that are being removed
  * @param unallocatedNetworks networks without a subnet or VNI
  * @param leavingNetworks networks that go when nothing uses them
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 public record Selections(
         PersistentMap<String, Service> globalServices,
         PersistentMap<String, Service> failoverServices,
+        PersistentMap<String, Service> publishingServices,
         PersistentMap<String, Network> ingressNetworks,
         PersistentMap<String, Network> unallocatedNetworks,
         PersistentMap<String, Network> leavingNetworks,
         PersistentMap<String, Node> ingressNodes,
         long slots) {
     static final Selections EMPTY = new Selections(
+            PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
@@ -56,6 +59,7 @@ public record Selections(
             return new Selections(
                     select(globalServices, key, (Service) after, Selections::isGlobal),
                     select(failoverServices, key, (Service) after, it -> FailoverLabel.LABEL.isIn(it.getSpec())),
+                    select(publishingServices, key, (Service) after, Selections::hasPorts),
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
@@ -66,6 +70,7 @@ public record Selections(
             return new Selections(
                     globalServices,
                     failoverServices,
+                    publishingServices,
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
@@ -77,6 +82,7 @@ public record Selections(
             return new Selections(
                     globalServices,
                     failoverServices,
+                    publishingServices,
                     select(ingressNetworks, key, network, it -> it.getSpec().getIngress() && !it.getPendingDelete()),
                     select(
                             unallocatedNetworks,
@@ -93,6 +99,12 @@ public record Selections(
     /** How many slots a service asks for, but no more than a sum can take; 0 for no service. */
     public static long slots(@Nullable Service service) {
         return service == null ? 0 : Math.min(Integer.MAX_VALUE, Replicas.slots(service.getSpec()));
+    }
+
+    private static boolean hasPorts(Service service) {
+        return service.getSpec().getEndpoint().getPortsCount()
+                        + service.getEndpoint().getPortsCount()
+                > 0;
     }
 
     private static boolean isGlobal(Service service) {

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks published ports for conflicts. A port of the routing mesh belongs to one service on all nodes. Two services
@@ -120,19 +119,19 @@ final class PublishedPorts {
     }
 
     private static void requireFree(Set<Port> ingress, Set<Port> host, Service service) {
-        Stream.concat(
-                        service.getSpec().getEndpoint().getPortsList().stream(),
-                        service.getEndpoint().getPortsList().stream())
-                .filter(port -> port.getPublishedPort() != 0)
-                .forEach(port -> {
-                    var taken = Port.of(port);
-                    var inMesh = PortAddresses.isIngress(port);
-                    if (ingress.contains(taken) || (inMesh && host.contains(taken))) {
-                        throw ControlFailure.invalid("port '" + taken.number() + "' is already in use by service '"
-                                + service.getSpec().getAnnotations().getName() + "' (" + service.getId() + ") as "
-                                + (inMesh ? "an ingress port" : "a host-published port"));
-                    }
-                });
+        for (var ports : List.of(
+                service.getSpec().getEndpoint().getPortsList(),
+                service.getEndpoint().getPortsList())) {
+            for (var port : ports) {
+                var taken = Port.of(port);
+                var inMesh = PortAddresses.isIngress(port);
+                if (ingress.contains(taken) || (inMesh && host.contains(taken))) {
+                    throw ControlFailure.invalid("port '" + taken.number() + "' is already in use by service '"
+                            + service.getSpec().getAnnotations().getName() + "' (" + service.getId() + ") as "
+                            + (inMesh ? "an ingress port" : "a host-published port"));
+                }
+            }
+        }
     }
 
     private static Set<Port> published(EndpointSpec endpoint, PublishMode mode) {

@@ -30,15 +30,22 @@ import java.util.stream.Stream;
  * that could not be created today can still be scaled, repaired and relabelled. Pure.
  *
  * @param services the services after the change; may include the one being checked
+ * @param publishing at least those of them that have ports
  * @param references the objects that the specs refer to
  * @param ingress whether there will be a network for published ports
  * @param slots the sum of the slots that the services ask for
  */
 public record ServiceAdmission(
-        ClusterState state, Collection<Service> services, References references, boolean ingress, long slots) {
+        ClusterState state,
+        Collection<Service> services,
+        Collection<Service> publishing,
+        References references,
+        boolean ingress,
+        long slots) {
     public ServiceAdmission(ClusterState state, Collection<Service> services, References references, boolean ingress) {
         this(
                 state,
+                services,
                 services,
                 references,
                 ingress,
@@ -50,6 +57,7 @@ public record ServiceAdmission(
         return new ServiceAdmission(
                 state,
                 state.services().values(),
+                state.selections().publishingServices().values(),
                 References.to(state),
                 state.selections().ingress().isPresent(),
                 state.selections().slots());
@@ -104,7 +112,7 @@ public record ServiceAdmission(
         }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
-                spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
+                spec.getEndpoint(), stored.map(Service::getId).orElse(""), publishing);
         PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());
 
         if (!ingress && Networks.needsIngress(spec) && !Networks.needsIngress(before)) {

@@ -64,7 +64,7 @@ final class HealthPass {
         nodes.forEach(id -> put(Topic.CLONE, id, state.node(id).flatMap(node -> NodeHealth.cloned(state, node))));
         var changed = changedServices(nodes);
         changed.forEach(this::service);
-        if (review || !problems.subMap(Topic.SPREAD + "/", Topic.SPREAD + "0").isEmpty()) {
+        if (review || !known(Topic.SPREAD).isEmpty()) {
             replace(SpreadHealth.all(state), Topic.SPREAD);
         }
         stacks();
@@ -75,7 +75,7 @@ final class HealthPass {
         hosts(nodes);
         routes(changed);
         volumes(nodes, changed);
-        failovers();
+        failovers(changed);
         certificatesAndClocks(nodes);
         cluster(!nodes.isEmpty() || !changed.isEmpty());
         return new Health.Findings(
@@ -181,7 +181,7 @@ final class HealthPass {
         changed(Kind.KIND_REPORTED_VOLUME).forEach(id -> ids.addAll(List.of(id, VolumeRecords.nameIn(id))));
         nodes.forEach(id -> ids.addAll(state.volumeIndex().homedOn(id).keySet()));
         // The advice depends on other nodes and on tasks too.
-        problems.subMap(Topic.VOLUME + "/", Topic.VOLUME + "0").values().forEach(problem -> ids.add(problem.getId()));
+        known(Topic.VOLUME).values().forEach(problem -> ids.add(problem.getId()));
         for (var id : changedServices) {
             var problem = problems.get(Problems.key(Topic.SERVICE, id));
             if (problem != null && problem.getReason().getCode() == Reason.Code.WRONG_DATA) {
@@ -199,16 +199,19 @@ final class HealthPass {
         }
     }
 
-    /** This reads all services. */
-    private void failovers() {
-        boolean concerned = !state.taskQueries().leasedTasks().isEmpty()
-                || Stream.of(Topic.FAILOVER, Topic.FAILED_OVER)
-                        .anyMatch(topic ->
-                                !problems.subMap(topic + "/", topic + "0").isEmpty());
-        if (review || concerned) {
+    private void failovers(Set<String> changedServices) {
+        if (review
+                || !state.taskQueries().leasedTasks().isEmpty()
+                || !known(Topic.FAILOVER).isEmpty()) {
             replace(FailoverHealth.problems(state, now), Topic.FAILOVER);
-            replace(PastFailover.problems(state, now), Topic.FAILED_OVER);
         }
+        var ids = new HashSet<>(review ? state.services().keySet() : changedServices);
+        known(Topic.FAILED_OVER).values().forEach(problem -> ids.add(PastFailover.serviceId(problem)));
+        replace(PastFailover.problems(state, ids, now), Topic.FAILED_OVER);
+    }
+
+    private PersistentMap<String, HealthProblem> known(Topic topic) {
+        return problems.subMap(topic + "/", topic + "0");
     }
 
     private void cluster(boolean nodesOrServicesChanged) {
@@ -262,7 +265,7 @@ final class HealthPass {
     private Set<String> withTroubled(List<String> nodes) {
         var ids = new HashSet<>(nodes);
         if (review) {
-            problems.subMap(Topic.NODE + "/", Topic.NODE + "0").values().forEach(problem -> ids.add(problem.getId()));
+            known(Topic.NODE).values().forEach(problem -> ids.add(problem.getId()));
             state.nodes().values().stream().filter(NodeHealth::isJoining).forEach(node -> ids.add(node.getId()));
         }
         return ids;
@@ -286,7 +289,7 @@ final class HealthPass {
 
     private void replace(List<HealthProblem> found, Topic... topics) {
         for (var topic : topics) {
-            for (var key : problems.subMap(topic + "/", topic + "0").keySet()) {
+            for (var key : known(topic).keySet()) {
                 problems = problems.minus(key);
             }
         }

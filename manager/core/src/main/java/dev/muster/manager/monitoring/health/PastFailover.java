@@ -14,6 +14,7 @@ import dev.muster.manager.storage.FailoverTexts;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +29,9 @@ public record PastFailover(ClusterState state, Service service, Failover failove
                 .toList();
     }
 
-    static List<HealthProblem> problems(ClusterState state, Instant now) {
-        return state.services().values().stream()
+    static List<HealthProblem> problems(ClusterState state, Collection<String> serviceIds, Instant now) {
+        return serviceIds.stream()
+                .flatMap(id -> state.service(id).stream())
                 .filter(service -> service.getFailoversCount() > 0 && !service.getPendingDelete())
                 .flatMap(service -> all(state, service).stream())
                 .filter(past -> !past.failover.getDismissed()
