@@ -24,7 +24,6 @@ public final class NodeChecks implements AutoCloseable {
     private final Disks disks;
     private final Supplier<Optional<NodeProblem>> runtime;
     private final HealthMonitor health;
-    private final SpareCarriers carriers = new SpareCarriers();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile List<NodeProblem> problems = List.of();
 
@@ -55,7 +54,6 @@ public final class NodeChecks implements AutoCloseable {
     }
 
     void tick() {
-        carriers.tick();
         disks.tick();
         var ofRuntime = runtime.get();
         if (ofRuntime.isPresent() && ofRuntime.get().getFailedCheck() == NodeProblem.Check.RUNTIME) {
