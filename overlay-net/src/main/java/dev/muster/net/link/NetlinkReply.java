@@ -3,45 +3,56 @@ package dev.muster.net.link;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** One message of a dump: its fixed part, and its attributes by type. */
+/** One message of a dump: its fixed part, and its attributes by type. A link has about fifty, of which few are read. */
 final class NetlinkReply {
     private static final int TYPE_MASK = 0x3fff;
 
     private final ByteBuffer fixed;
-    private final Map<Integer, byte[]> attributes;
+    private final ByteBuffer all;
 
-    private NetlinkReply(ByteBuffer fixed, Map<Integer, byte[]> attributes) {
+    private NetlinkReply(ByteBuffer fixed, ByteBuffer all) {
         this.fixed = fixed;
-        this.attributes = attributes;
+        this.all = all;
     }
 
     /** @param fixedLength the length of the structure before the attributes */
     static NetlinkReply parse(byte[] payload, int fixedLength) {
         var all = ByteBuffer.wrap(payload).order(ByteOrder.nativeOrder());
-        return new NetlinkReply(
-                all.slice(0, fixedLength).order(ByteOrder.nativeOrder()), attributes(payload, fixedLength));
+        return new NetlinkReply(all.slice(0, fixedLength).order(ByteOrder.nativeOrder()), all);
     }
 
     static Map<Integer, byte[]> attributes(byte[] bytes, int from) {
         var buffer = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         var found = new HashMap<Integer, byte[]>();
-        int at = from;
-        while (at + 4 <= bytes.length) {
-            int length = buffer.getShort(at) & 0xffff;
-            int type = buffer.getShort(at + 2) & TYPE_MASK;
-            if (length < 4 || at + length > bytes.length) {
-                break;
-            }
-            var value = new byte[length - 4];
-            buffer.get(at + 4, value);
-            found.put(type, value);
-            at += length + 3 & ~3;
+        for (int at = from; isAttribute(buffer, at); at = next(buffer, at)) {
+            found.put(type(buffer, at), value(buffer, at));
         }
         return found;
+    }
+
+    private static boolean isAttribute(ByteBuffer buffer, int at) {
+        return at + 4 <= buffer.limit() && length(buffer, at) >= 4 && at + length(buffer, at) <= buffer.limit();
+    }
+
+    private static int length(ByteBuffer buffer, int at) {
+        return buffer.getShort(at) & 0xffff;
+    }
+
+    private static int next(ByteBuffer buffer, int at) {
+        return at + (length(buffer, at) + 3 & ~3);
+    }
+
+    private static int type(ByteBuffer buffer, int at) {
+        return buffer.getShort(at + 2) & TYPE_MASK;
+    }
+
+    private static byte[] value(ByteBuffer buffer, int at) {
+        return Arrays.copyOfRange(buffer.array(), at + 4, at + length(buffer, at));
     }
 
     int byteAt(int offset) {
@@ -63,7 +74,13 @@ final class NetlinkReply {
     }
 
     Optional<byte[]> bytes(int type) {
-        return Optional.ofNullable(attributes.get(type));
+        var found = Optional.<byte[]>empty();
+        for (int at = fixed.limit(); isAttribute(all, at); at = next(all, at)) {
+            if (type(all, at) == type) {
+                found = Optional.of(value(all, at));
+            }
+        }
+        return found;
     }
 
     Optional<String> text(int type) {

@@ -2,6 +2,7 @@ package dev.muster.net.link;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.Optional;
 /** Kernel settings of the calling thread's network namespace: call it on a thread inside. */
 public final class Sysctl {
     private static final Path ROOT = Path.of("/proc/sys/net");
+
+    /** The settings that are read here are a few numbers. Without a limit, each read would allocate 8 KB. */
+    private static final int MAX_BYTES = 256;
 
     private Sysctl() {}
 
@@ -19,8 +23,8 @@ public final class Sysctl {
      * @return absent if this kernel has no such setting
      */
     public static Optional<String> read(String name) {
-        try {
-            return Optional.of(Files.readString(ROOT.resolve(name)).strip());
+        try (var file = Files.newInputStream(ROOT.resolve(name))) {
+            return Optional.of(new String(file.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).strip());
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -20,6 +20,9 @@ public final class KernelFiles {
     /** Version 1 of cgroups says "no limit" with a number near the largest, rounded to pages. */
     private static final long NO_LIMIT_FROM = 1L << 62;
 
+    /** The kernel does not tell the size of these files, and Java would allocate 8 KB for each. */
+    private static final int USUAL_BYTES = 512;
+
     private KernelFiles() {}
 
     public static List<String> lines(Path file) {
@@ -31,9 +34,12 @@ public final class KernelFiles {
     }
 
     private static String content(Path file) {
-        try {
+        try (var in = Files.newInputStream(file)) {
             // Names of processes and links may be any bytes.
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            var start = new String(in.readNBytes(USUAL_BYTES), StandardCharsets.ISO_8859_1);
+            return start.length() < USUAL_BYTES
+                    ? start
+                    : start + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }

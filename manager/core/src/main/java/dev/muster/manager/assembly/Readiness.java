@@ -27,6 +27,9 @@ final class Readiness implements AutoCloseable {
     /** The interval between checks, and so the longest time that a returning manager may be without connections. */
     private static final long CHECK_SECONDS = 2;
 
+    /** A ping costs both sides as much as several heartbeats, because Ratis answers it with an exception. */
+    private static final int CHECKS_PER_PING = 5;
+
     private final PeerLinks peers;
     private final Supplier<List<Peer>> managers;
     private final String nodeId;
@@ -36,6 +39,7 @@ final class Readiness implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final InstantSource clock;
     private volatile LeaderStatus leaderStatus = LeaderStatus.HAS_LEADER;
+    private long checks;
 
     /**
      * The result of the last check for a leader.
@@ -99,7 +103,7 @@ final class Readiness implements AutoCloseable {
                     .map(Peer::getAddress)
                     .collect(Collectors.toSet()));
             raft.followAddresses(clock.instant());
-            raft.keepLinks();
+            raft.keepLinks(checks++ % CHECKS_PER_PING == 0);
             if (raft.leader().isPresent()) {
                 leaderStatus = LeaderStatus.HAS_LEADER;
             } else {

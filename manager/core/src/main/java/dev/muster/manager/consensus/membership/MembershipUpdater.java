@@ -26,7 +26,7 @@ public final class MembershipUpdater {
     private static final System.Logger LOG = System.getLogger(MembershipUpdater.class.getName());
 
     /** The polling interval for reachability, because Raft sends no notifications. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** The delay after a step that failed or cannot be taken now. */
     private static final Duration RETRY = Duration.ofSeconds(1);

@@ -299,8 +299,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
     }
 
     /** Connects to the other members, so that an election need not wait for it. To be called now and then. */
-    public void keepLinks() {
-        new MemberLinks(division).keep();
+    public void keepLinks(boolean testsConnections) {
+        new MemberLinks(division).keep(testsConnections);
     }
 
     /**

@@ -45,7 +45,7 @@ class DeadLeaderTest {
             assertThat(first.raft().propose(TestManagers.create("c1", 10)).accepted())
                     .isTrue();
 
-            third.raft().keepLinks();
+            third.raft().keepLinks(false);
             await("n1 and n3 have two connections each", () -> toSecond.connections() == 4);
 
             var stop = Thread.ofPlatform().start(() -> managers.stop(first));

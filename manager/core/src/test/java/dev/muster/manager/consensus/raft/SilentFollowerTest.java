@@ -32,7 +32,7 @@ class SilentFollowerTest {
                     .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofSeconds(2))
                     .until(() -> {
-                        first.raft().keepLinks();
+                        first.raft().keepLinks(false);
                         return second.states().current().config("c1").isPresent();
                     });
         }

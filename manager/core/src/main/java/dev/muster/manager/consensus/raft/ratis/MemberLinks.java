@@ -31,8 +31,12 @@ public record MemberLinks(RaftServer.Division division) {
     /** Long enough that a follower which is only busy keeps its connections. */
     private static final Duration SILENT = Duration.ofSeconds(10);
 
-    /** A follower connects to each other follower, and the leader pings the silent ones. Returns immediately. */
-    public void keep() {
+    /**
+     * A follower connects to each other follower, and the leader pings the silent ones. Returns immediately.
+     *
+     * @param testsConnections whether a follower also pings those to which it is connected
+     */
+    public void keep(boolean testsConnections) {
         var leader = division.getInfo().getLeaderId();
         if (division.getInfo().isLeader()) {
             for (var follower :
@@ -45,17 +49,19 @@ public record MemberLinks(RaftServer.Division division) {
         }
         for (var peer : division.getRaftConf().getCurrentPeers()) {
             if (!peer.getId().equals(division.getId()) && !peer.getId().equals(leader)) {
-                ask(peer.getId(), _ -> {});
-                connectHeartbeats(peer.getId());
+                if (connectHeartbeats(peer.getId()) != ConnectivityState.READY || testsConnections) {
+                    ask(peer.getId(), _ -> {});
+                }
             }
         }
     }
 
-    private void connectHeartbeats(RaftPeerId other) {
+    private ConnectivityState connectHeartbeats(RaftPeerId other) {
         try {
-            heartbeats(other).getState(true);
+            return heartbeats(other).getState(true);
         } catch (IOException e) {
             // The member has left the group, or this one is stopping.
+            return ConnectivityState.SHUTDOWN;
         }
     }
 
