@@ -28,6 +28,8 @@ public final class MusterMain {
             // Java. The JDK reads this property only once, at the first System.getenv.
             System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
         }
+        // Every flag is text, so picocli need not load the classes of dates and databases.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         boolean shown = Boolean.getBoolean("muster.tty.out");
         PrintStream out = shown
                 ? new ShownStream(buffered(FileDescriptor.out))

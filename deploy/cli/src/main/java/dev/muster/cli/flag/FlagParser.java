@@ -19,6 +19,16 @@ public final class FlagParser {
 
     /** Throws {@link UsageFailure} for arguments that the flags do not allow. */
     public static Arguments parse(Flags flags, boolean interspersed, List<String> words) {
+        // Loading picocli takes a fifth of the time of a short command.
+        for (String word : interspersed || words.isEmpty() ? words : words.subList(0, 1)) {
+            if (word.startsWith("-")) {
+                return parseWithFlags(flags, interspersed, words);
+            }
+        }
+        return new Arguments(flags, Map.of(), words);
+    }
+
+    static Arguments parseWithFlags(Flags flags, boolean interspersed, List<String> words) {
         CommandLine parser = new CommandLine(FlagModel.of(flags, interspersed));
         parser.setExpandAtFiles(false);
         ParseResult result;

@@ -40,6 +40,17 @@ class FlagParserTest {
         assertThat(arguments.duration("delay")).isEqualTo(Duration.ofMinutes(1));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, a|b", "true, |@file|'q'|x=-1", "false, image|-q|--|--name|x", "false, a|--unknown"})
+    void wordsWithoutFlagsMeanTheSameAsForPicocli(boolean interspersed, String line) {
+        var words = List.of(line.split("[|]", -1));
+
+        assertThat(FlagParser.parse(flags(), interspersed, words).rest())
+                .isEqualTo(
+                        FlagParser.parseWithFlags(flags(), interspersed, words).rest())
+                .isEqualTo(words);
+    }
+
     @Test
     void knowsDefaultsAndWhetherAFlagWasGiven() {
         Arguments arguments = parse();
