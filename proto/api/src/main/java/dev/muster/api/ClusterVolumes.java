@@ -3,7 +3,9 @@ package dev.muster.api;
 import dev.muster.api.label.CsiLabel;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +42,13 @@ public final class ClusterVolumes {
         return task.getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.CLUSTER)
                 .toList();
+    }
+
+    /** The names of a task's cluster volumes, by the source of the mount. */
+    public static Map<String, String> of(Task task) {
+        var names = new LinkedHashMap<String, String>();
+        task.getClusterVolumesList().forEach(volume -> names.put(volume.getSource(), volume.getName()));
+        return names;
     }
 
     /** The sources by which mounts get this volume. */

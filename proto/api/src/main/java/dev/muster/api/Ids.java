@@ -1,6 +1,5 @@
 package dev.muster.api;
 
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
@@ -19,7 +18,18 @@ public final class Ids {
     public static String create(RandomGenerator random) {
         var bytes = new byte[BITS / Byte.SIZE];
         random.nextBytes(bytes);
-        return pad(new BigInteger(1, bytes).toString(RADIX));
+        // Long division. BigInteger would allocate a kilobyte for each id.
+        var digits = new char[LENGTH];
+        for (int place = LENGTH - 1; place >= 0; place--) {
+            int rest = 0;
+            for (int i = 0; i < bytes.length; i++) {
+                int part = rest << Byte.SIZE | Byte.toUnsignedInt(bytes[i]);
+                bytes[i] = (byte) (part / RADIX);
+                rest = part % RADIX;
+            }
+            digits[place] = Character.forDigit(rest, RADIX);
+        }
+        return new String(digits);
     }
 
     /** Whether the text has the form of an id. */
@@ -61,9 +71,5 @@ public final class Ids {
     /** The SHA-256 of a text as 64 hexadecimal digits, for ids that follow from other values. */
     public static String hash(String text) {
         return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static String pad(String digits) {
-        return "0".repeat(LENGTH - digits.length()) + digits;
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.Reason.Code;
@@ -28,7 +29,7 @@ final class ClusterMounts {
         var mounts = new ArrayList<ContainerMount>();
         for (var mount : spec.getMountsList()) {
             if (mount.getType() == Mount.Type.CLUSTER) {
-                var name = assigned.task().getClusterVolumesMap().get(mount.getSource());
+                var name = ClusterVolumes.of(assigned.task()).get(mount.getSource());
                 if (name == null) {
                     throw TaskFailure.fatal(
                             Code.MOUNT_FAILED, "no cluster volume is assigned to the mount of " + mount.getSource());

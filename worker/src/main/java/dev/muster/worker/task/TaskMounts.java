@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns a spec's mounts into what the runtime mounts. */
@@ -102,7 +101,9 @@ record TaskMounts(NodeServices node) {
      * @param waits false once the container is created: it would keep the wrong directory, so its replacement must wait
      */
     void requireData(Task task, boolean waits) {
-        new TreeMap<>(task.getExpectedVolumesMap()).forEach((name, expected) -> {
+        for (var volume : task.getExpectedVolumesList()) {
+            var name = volume.getName();
+            var expected = volume.getVersion();
             var problem = node.volumes()
                     .inventory()
                     .problem(name, expected, node.facts().hostname());
@@ -110,7 +111,7 @@ record TaskMounts(NodeServices node) {
                 throw TaskFailure.wrongData(name, problem.get() + "; see: muster volume status", waits);
             }
             node.volumes().reporter().confirm(name, expected);
-        });
+        }
     }
 
     /** The mounts in the spec's order. Volumes are created, mounted and filled as a side effect. */

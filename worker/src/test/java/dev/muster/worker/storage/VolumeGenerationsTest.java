@@ -130,7 +130,10 @@ class VolumeGenerationsTest {
     @Test
     void aTaskWaitsForItsDataAndThenStarts() {
         swapDisks();
-        assign(Task.newBuilder().setDesiredState(TaskState.TASK_RUNNING).putExpectedVolumes("db", copied));
+        assign(Task.newBuilder()
+                .setDesiredState(TaskState.TASK_RUNNING)
+                .addExpectedVolumes(
+                        Task.ExpectedVolume.newBuilder().setName("db").setVersion(copied)));
         await().atMost(DEADLINE).until(() -> status().getReason().getCode() == Reason.Code.WRONG_DATA);
         assertThat(status().getState()).isEqualTo(TaskState.TASK_PREPARING);
 

@@ -232,6 +232,9 @@ final class PlacementPass {
 
     /** The node of a task that shares a volume with this one, or the node to which its own volumes will take it. */
     private Optional<Candidate> beside(List<Sharer> others, List<NodeFilter> filters, Optional<Task> former) {
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
         return Stream.concat(
                         others.stream().flatMap(other -> other.nodeId().stream()),
                         others.stream()

@@ -168,7 +168,7 @@ class ClusterVolumeScenarioTest {
         run();
         run();
         assertThat(tasks("db", TaskState.TASK_RUNNING))
-                .extracting(task -> task.getClusterVolumesOrThrow("group:disks"))
+                .extracting(task -> ClusterVolumes.of(task).get("group:disks"))
                 .containsExactlyInAnyOrder("broken", "one", "two");
     }
 

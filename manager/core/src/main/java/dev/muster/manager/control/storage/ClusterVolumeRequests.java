@@ -155,12 +155,11 @@ public final class ClusterVolumeRequests {
             }
             stuck.forEach(one -> one.setStep(CsiStep.newBuilder().setType(CsiWork.Type.DETACH)));
             for (var task : lost) {
-                var without = Fences.replaced(state, task, changes.at()).toBuilder();
-                task.getClusterVolumesMap().forEach((source, name) -> {
-                    if (name.equals(volume.getId())) {
-                        without.removeClusterVolumes(source);
-                    }
-                });
+                var without =
+                        Fences.replaced(state, task, changes.at()).toBuilder().clearClusterVolumes();
+                task.getClusterVolumesList().stream()
+                        .filter(other -> !other.getName().equals(volume.getId()))
+                        .forEach(without::addClusterVolumes);
                 changes.update(without.build());
             }
             changes.update(next.build());

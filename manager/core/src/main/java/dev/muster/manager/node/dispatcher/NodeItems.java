@@ -83,9 +83,13 @@ final class NodeItems {
                     : task.toBuilder().addAllLeftVolumes(left).build();
         }
         var expected = dependsOnVolumes(task) ? SlotVolumes.expected(state, task) : Map.<String, DataVersion>of();
-        return expected.isEmpty()
-                ? task
-                : task.toBuilder().putAllExpectedVolumes(expected).build();
+        if (expected.isEmpty()) {
+            return task;
+        }
+        var told = task.toBuilder();
+        expected.forEach((name, version) ->
+                told.addExpectedVolumesBuilder().setName(name).setVersion(version));
+        return told.build();
     }
 
     /** A task that runs is not sent again for each copy of its volumes. */

@@ -62,9 +62,11 @@ public final class ClusterVolumePool {
 
     /** Notes the volumes of a task whose node has passed the filter. The change relies on them as they are. */
     public Task take(TaskGroup group, Task.Builder task, Node node, Optional<Task> former, ChangeSetBuilder changes) {
+        task.clearClusterVolumes();
         writesBySource(group).forEach((source, writes) -> {
             var volume = choose(source, writes, node, former).orElseThrow();
-            task.putClusterVolumes(source, volume.getId());
+            task.addClusterVolumes(
+                    Task.MountedVolume.newBuilder().setSource(source).setName(volume.getId()));
             changes.require(volume);
         });
         var placed = task.build();

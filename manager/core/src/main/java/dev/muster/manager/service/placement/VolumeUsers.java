@@ -49,7 +49,7 @@ public final class VolumeUsers {
     /** Counts a task that has just been placed. */
     public void add(Task task) {
         for (var mount : ClusterVolumes.mounts(state.revision(task).getTask())) {
-            var name = task.getClusterVolumesMap().get(mount.getSource());
+            var name = ClusterVolumes.of(task).get(mount.getSource());
             if (name != null) {
                 byVolume.computeIfAbsent(name, _ -> new TreeMap<>())
                         .merge(

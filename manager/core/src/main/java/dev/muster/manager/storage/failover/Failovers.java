@@ -1,5 +1,6 @@
 package dev.muster.manager.storage.failover;
 
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -347,8 +348,8 @@ public final class Failovers {
     private Optional<String> sharedClusterVolume(Task task) {
         return state.tasksByNode(task.getNodeId()).values().stream()
                 .filter(other -> TaskStates.holds(other) && !Leases.protects(state, other))
-                .flatMap(other -> other.getClusterVolumesMap().values().stream()
-                        .filter(task.getClusterVolumesMap()::containsValue)
+                .flatMap(other -> ClusterVolumes.of(other).values().stream()
+                        .filter(ClusterVolumes.of(task)::containsValue)
                         .map(name -> "a task of " + other.getServiceName() + " uses volume " + name
                                 + " there too, and has no guard"))
                 .findFirst();

@@ -1,6 +1,7 @@
 package dev.muster.manager.storage.loop;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiStep;
 import dev.muster.api.CsiWork;
 import dev.muster.api.Durations;
@@ -120,7 +121,7 @@ final class FailoverReconciler implements ControlLoop {
             changes.update(FailoverStep.with(state.service(task.getServiceId()).orElseThrow(), failover.build()));
         }
         if (NodeEligibility.isDown(state.node(task.getNodeId()))) {
-            next.getClusterVolumesMap().values().forEach(name -> detach(state, name, task.getNodeId(), changes));
+            ClusterVolumes.of(next).values().forEach(name -> detach(state, name, task.getNodeId(), changes));
             next = next.toBuilder().clearClusterVolumes().build();
         }
         if (!next.equals(task)) {
