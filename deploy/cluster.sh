@@ -40,6 +40,7 @@
 # options to every musterd that is started later. With MUSTER_PACKAGE=ROOT set for `up`, the hosts use the Debian
 # package that is unpacked in ROOT instead of this build, and have no JDK. On empty hosts, systemd runs musterd once
 # you install the package, with the host's own settings. They share only DIR with this machine.
+# With MUSTER_SMALL_HOSTS=1 set for `up` and `start`, each node has 1 GB and half a core, together with its containers.
 # With MUSTER_CLOCK_FILE=FILE set for `start`, the daemon's clock follows the offset in FILE, such as +120d (libfaketime).
 
 # shellcheck disable=SC2154 # the sourced files set some variables
@@ -114,6 +115,7 @@ power_on() {
     host_files "node-$1"
     mkdir -p "$dir/node-$1"
     host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
+    if [ -n "${MUSTER_SMALL_HOSTS:-}" ]; then cgroup_limit "$(host_cgroup "node-$1")" 1024 50; fi
     disk_boot "$1"
     underlay_plug "$@"
     if [ -n "$vpn" ]; then vpn_up "$1"; fi

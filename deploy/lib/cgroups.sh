@@ -30,6 +30,18 @@ cgroup_delegate() {
     fi
 }
 
+# cgroup_limit GROUP MIB PERCENT: limits its memory, and its share of one processor.
+cgroup_limit() {
+    local group=/sys/fs/cgroup/$1
+    if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+        printf '%dM\n' "$2" >"$group/memory.max"
+        printf '%d 100000\n' $(($3 * 1000)) >"$group/cpu.max"
+    else
+        printf '%dM\n' "$2" >"/sys/fs/cgroup/memory/$1/memory.limit_in_bytes"
+        printf '%d\n' $(($3 * 1000)) >"/sys/fs/cgroup/cpu/$1/cpu.cfs_quota_us"
+    fi
+}
+
 # cgroup_freeze GROUP yes|no
 cgroup_freeze() {
     local root done_in=

@@ -36,6 +36,8 @@ daemon_spawn() {
         clock=(env "LD_PRELOAD=/usr/\$LIB/faketime/libfaketimeMT.so.1" "FAKETIME_TIMESTAMP_FILE=$MUSTER_CLOCK_FILE" FAKETIME_CACHE_DURATION=1
             FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1)
     fi
+    # What the daemon chooses on such a host. Here it sees the memory of the whole machine.
+    if [ -n "${MUSTER_SMALL_HOSTS:-}" ]; then export MUSTER_HEAP=512m; fi
     host_spawn "node-$i" "$(daemon_pidfile "$i")" "$dir/node-$i/log" "${clock[@]}" \
         "$musterd" --data-dir "$dir/node-$i" --socket "$dir/node-$i/muster.sock" --cgroup-parent "/$(host_cgroup "node-$i")" \
         --registry-hosts "$dir/certs.d" --metrics-addr 0.0.0.0:9323 ${docker:+--open-firewall} "${more[@]}"
