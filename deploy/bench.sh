@@ -29,12 +29,13 @@
 #       a leader's processor time for one event in a large cluster (5,000 nodes, 100,000 tasks), and its ratio to the
 #       time in a cluster of a tenth of the size: about 1, unless the cost grows with the cluster. All in one process,
 #       without a network, containers or root
-#   bench.sh fleet [--nodes N] [--tasks N] [--ingress N] [--warm] [--release COMMIT] [--dir DIR]
+#   bench.sh fleet [--nodes N] [--tasks N] [--ingress N] [--warm] [--overload SECONDS] [--release COMMIT] [--dir DIR]
 #       three real managers from the package, with simulated agents that run no containers (500 nodes, 100,000 tasks):
 #       joins, tasks per second, the leader's processor time, memory and pauses, and the latency of API and dashboard.
 #       Then the leader is killed, and then a tenth of the nodes. With --ingress, only N nodes serve published ports.
 #       --warm removes the services and starts them again, under the same leader. --release gives the managers that version.
-#       A cluster in DIR needs MUSTERD_JAVA_OPTS='-Xlog:safepoint -XX:+PrintClassHistogram', and is of no use afterwards
+#       --overload starves the leader for that long, then cuts off nine tenths of the nodes, and measures each recovery.
+#       A cluster in DIR needs MUSTERD_JAVA_OPTS='-Xlog:safepoint,gc -XX:+PrintClassHistogram', and is of no use afterwards
 #   bench.sh api [--against SOCKET] [--services N] [--tasks N] [--dir DIR]
 #       the latency of the Docker API in a cluster with many objects (2,000 services with 20,000 tasks, which no node
 #       runs): lists, events for 100 clients, and 'muster service ls' compared with 'docker service ls'. With --against
@@ -75,8 +76,9 @@
 #   bench.sh migrate [--rounds N] [--size MB]
 #       from a real Docker Swarm and back: the pause that a client sees, with a small and a large volume; lost writes; the tasks
 #       that the same stack file restarts afterwards; and, if the kernel has IPVS, the requests that a move without a pause loses
-#   bench.sh soak [--services N] [--dir DIR]
-#       creates and removes services with their networks (2,000), and fails if anything of them is left on a host
+#   bench.sh soak [--services N] [--deploys N] [--dir DIR]
+#       creates and removes services with their networks (2,000), and fails if anything of them is left on a host. Then
+#       deploys stacks (2,000 times), and fails if a daemon's heap, threads or descriptors keep growing. 0 leaves a part out
 #   --no-build  use the last build
 #   --dir DIR   use the cluster there instead of starting one of three hosts (and stopping it)
 
@@ -162,8 +164,8 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 [ $# -gt 0 ] || usage
 name=$1
 shift
-against=() rounds=5 writes=2 kills=7 cuts=5 pauses=5 stops=3 load='' state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
-warm=false release='' size=2000 minutes=10
+against=() rounds=5 writes=2 kills=7 cuts=5 pauses=5 stops=3 load='' state=200 nodes='' ingress='' tasks='' services=2000 deploys=2000 dir='' build=yes
+warm=false overload=0 release='' size=2000 minutes=10
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
@@ -181,8 +183,10 @@ while [ $# -gt 0 ]; do
     --tasks) number --tasks "${2:-}"; tasks=$2; shift ;;
     --ingress) number --ingress "${2:-}"; ingress=$2; shift ;;
     --services) number --services "${2:-}"; services=$2; shift ;;
+    --deploys) number --deploys "${2:-}"; deploys=$2; shift ;;
     --dir) dir=${2:?--dir needs a directory}; shift ;;
     --release) release=${2:?--release needs a commit}; shift ;;
+    --overload) number --overload "${2:-}"; overload=$2; shift ;;
     --warm) warm=true ;;
     --no-build) build=no ;;
     *) usage ;;
@@ -194,7 +198,11 @@ start)
     shape=(--managers 1 --workers 2)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
     ;;
-net | routes | releases | soak) shape=(--managers 1 --workers 2) ;;
+net | routes | releases) shape=(--managers 1 --workers 2) ;;
+soak)
+    shape=(--managers 3 --workers 0)
+    export MUSTERD_JAVA_OPTS="-XX:+PrintClassHistogram ${MUSTERD_JAVA_OPTS:-}"
+    ;;
 metrics | bridge | encrypted) shape=(--managers 1 --workers 0) ;;
 idle) shape=(--managers 3 --workers 0) ;;
 zero-loss | addresses) shape=(--managers 3 --workers 1) ;;

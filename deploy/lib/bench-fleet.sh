@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # The benchmark "fleet". Sourced by bench.sh.
 
-# With these, a daemon's log has its pauses and, after SIGQUIT, the size of its live objects.
-fleet_java_options='-Xlog:safepoint -XX:+PrintClassHistogram'
+# With these, a daemon's log has its pauses, its collections and, after SIGQUIT, the size of its live objects.
+fleet_java_options='-Xlog:safepoint,gc -XX:+PrintClassHistogram'
 
 # Each simulated node connects from an address of its own. The range is reserved for benchmarks (RFC 2544).
 simulated_addresses=198.18.0.0/16
@@ -60,6 +60,6 @@ bench_fleet() {
     step "$nodes simulated nodes, $tasks tasks"
     (
         share_processors
-        LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "$warm" "${managers[@]}"
+        LINK=$(on 1 muster dashboard 2>/dev/null) simulated_nodes FleetMain "$nodes" "${ingress:-$nodes}" "$tasks" "$warm" "$overload" "${managers[@]}"
     )
 }

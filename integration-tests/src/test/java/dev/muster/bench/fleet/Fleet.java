@@ -47,7 +47,10 @@ final class Fleet implements AutoCloseable {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final AtomicReference<RuntimeException> broken = new AtomicReference<>();
-    private long receivedRows;
+    private Traffic traffic = new Traffic(0, 0, 0);
+
+    /** What all nodes together have received and sent. */
+    record Traffic(long sets, long rows, long reports) {}
 
     /** @param managers as HOST:PORT */
     Fleet(List<String> managers, InstantSource clock, LongSupplier nanoTime) {
@@ -138,13 +141,27 @@ final class Fleet implements AutoCloseable {
         });
     }
 
-    /** The changes of network tables that all nodes together have received. */
-    long receivedRows() {
-        return ask(_ -> receivedRows);
+    /** Meanwhile, all but the first nodes have no connections. Their tasks keep running. */
+    void cutOff(int kept, Runnable meanwhile) {
+        var cut = ask(all -> {
+            var rest = List.copyOf(all.subList(kept, all.size()));
+            rest.forEach(SimulatedNode::kill);
+            return rest;
+        });
+        meanwhile.run();
+        execute(() -> cut.forEach(SimulatedNode::revive));
     }
 
-    void received(int changes) {
-        receivedRows += changes;
+    Traffic traffic() {
+        return ask(_ -> traffic);
+    }
+
+    void received(int rows) {
+        traffic = new Traffic(traffic.sets + 1, traffic.rows + rows, traffic.reports);
+    }
+
+    void reported() {
+        traffic = new Traffic(traffic.sets, traffic.rows, traffic.reports + 1);
     }
 
     void failed(String call) {

@@ -7,6 +7,7 @@ import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.Node;
+import dev.muster.api.NodeState;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
@@ -18,10 +19,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -55,8 +54,9 @@ final class FleetBench {
     /**
      * @param ingress the number of nodes that serve published ports
      * @param warm whether the services are started a second time
+     * @param overload how long the leader is overloaded, and then how long nodes are cut off; zero for neither
      */
-    void run(int ingress, boolean warm, String token, String dashboardLink) throws Exception {
+    void run(int ingress, boolean warm, Duration overload, String token, String dashboardLink) throws Exception {
         // Sign in first: the link expires before thousands of nodes have joined.
         var cluster = leader.api()
                 .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
@@ -74,6 +74,13 @@ final class FleetBench {
             check();
         }
         idle();
+        if (!overload.isZero()) {
+            overload("overload", "the leader has had a fifth of the time", () -> leader.starve(overload));
+            overload(
+                    "outage",
+                    "nine tenths of the nodes were cut off",
+                    () -> fleet.cutOff(nodes / 10, () -> pause(overload)));
+        }
         killLeader();
         killNodes();
         check();
@@ -82,7 +89,7 @@ final class FleetBench {
 
     private void heap() throws IOException {
         leader.countObjects();
-        var step = new Step();
+        var step = step();
         while (leader.liveHeapBytes() == 0) {
             if (step.seconds() > SETTLING.toSeconds()) {
                 throw new IOException("the leader has not counted its objects");
@@ -104,7 +111,7 @@ final class FleetBench {
                             update.setVersion(node.getMeta().getVersion()).build());
         }
         findLeader();
-        var step = new Step();
+        var step = step();
         fleet.join(
                 nodes,
                 ingress,
@@ -112,7 +119,7 @@ final class FleetBench {
                 Availability.AVAILABILITY_ACTIVE,
                 real.getFirst().getDescription());
         awaitNodes(0);
-        step.print("join", nodes + " nodes, until each has its assignments");
+        print(step, "join", nodes + " nodes, until each has its assignments");
         expectedTerm = term();
     }
 
@@ -122,7 +129,8 @@ final class FleetBench {
         var follower =
                 managers.stream().filter(one -> !one.equals(leader)).findFirst().orElseThrow();
         users.begin();
-        var step = new Step();
+        long allocated = leader.allocatedBytes();
+        var step = step();
         create(services.getFirst());
         var name = services.getFirst().getAnnotations().getName();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -143,10 +151,15 @@ final class FleetBench {
             figure(prefix + "start.rate", tasks / step.seconds(), "tasks/s", "to RUNNING, by wall time");
             figure(
                     prefix + "start.rate.leader",
-                    tasks / step.leaderSeconds(),
+                    tasks / step.processorSeconds(leader),
                     "tasks/s",
                     "by the leader's processor time");
-            step.print(prefix + "start", tasks + " tasks in " + services.size() + " services");
+            print(step, prefix + "start", tasks + " tasks in " + services.size() + " services");
+            figure(
+                    prefix + "start.allocated",
+                    (leader.allocatedBytes() - allocated) / 1000 / tasks,
+                    "kB",
+                    "by the leader, for each task");
             latency(prefix + "api", api.get());
             latency(prefix + "api.follower", followerApi.get());
             latency(prefix + "dashboard", pages.get());
@@ -157,7 +170,7 @@ final class FleetBench {
         var api = leader.api();
         var all = ListServicesRequest.getDefaultInstance();
         var services = api.call(ControlCalls.listServices(), all).getServicesList();
-        var step = new Step();
+        var step = step();
         Parallel.forEach(
                 services.size(),
                 CREATES_AT_ONCE,
@@ -167,7 +180,7 @@ final class FleetBench {
                                 .setId(services.get(i).getId())
                                 .build()));
         fleet.await("tasks are left", 0, limit, node -> node.tasks.held());
-        step.print("remove", "until no node has a task");
+        print(step, "remove", "until no node has a task");
     }
 
     private void create(ServiceSpec spec) throws IOException {
@@ -192,11 +205,11 @@ final class FleetBench {
     }
 
     private void idle() throws IOException {
-        var step = new Step();
+        var step = step();
         pause(IDLE);
         figure(
                 "leader.idle",
-                100 * (step.leaderSeconds() - step.compilerSeconds()) / step.seconds(),
+                100 * (step.processorSeconds(leader) - step.compilerSeconds(leader)) / step.seconds(),
                 "%",
                 "of a processor, with heartbeats only, without the compiler");
         figure("leader.rss", leader.residentBytes() / MIB, "MiB", "resident memory");
@@ -205,13 +218,32 @@ final class FleetBench {
         figure("down", calledDown(), "nodes", "healthy ones that were called down so far");
     }
 
+    private void overload(String name, String what, Runnable cause) throws IOException {
+        long silent = calledDown();
+        cause.run();
+        var step = step();
+        findLeader();
+        var all = leader.api().call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance());
+        long down = all.getNodesList().stream()
+                .filter(node -> node.getStatus().getState() == NodeState.NODE_DOWN)
+                .count();
+        figure(name + ".down", down, "nodes", "after " + what);
+        awaitNodes(0);
+        figure(name + ".sessions", step.seconds(), "s", "until all nodes have their assignments again");
+        awaitTasks();
+        findLeader();
+        check();
+        print(step, name, "until all tasks run, and nodes and API agree");
+        figure(name + ".silent", calledDown() - silent, "nodes", "that lost their sessions for silence");
+    }
+
     private void killLeader() throws IOException {
         findLeader();
         // Real agents compute their digests at the same time, each on a processor of its own.
         fleet.ask(List::copyOf).forEach(node -> fleet.ask(_ -> node.tables.known()));
         long term = term();
         long down = calledDown();
-        var step = new Step();
+        var step = step();
         leader.process().destroyForcibly();
         while (leader.process().isAlive()) {
             pause(Duration.ofMillis(10));
@@ -220,7 +252,7 @@ final class FleetBench {
         double serves = step.seconds();
         figure("failover.serves", serves, "s", "from the kill of the leader until another manager answers a read");
         awaitNodes(term);
-        step.print("failover", "until all nodes have their assignments from the next leader");
+        print(step, "failover", "until all nodes have their assignments from the next leader");
         expectedTerm = term();
         figure("failover.terms", expectedTerm - term, "terms", "1 if the first election succeeds and its leader stays");
         awaitTasks();
@@ -228,7 +260,7 @@ final class FleetBench {
     }
 
     private void killNodes() throws IOException {
-        var step = new Step();
+        var step = step();
         int lost = fleet.ask(all -> {
             var victims = IntStream.range(0, nodes / 10)
                     .mapToObj(i -> all.get(10 * i))
@@ -239,7 +271,8 @@ final class FleetBench {
         });
         long down = calledDown();
         awaitTasks();
-        step.print(
+        print(
+                step,
                 "loss",
                 "until the %d tasks of %d killed nodes run elsewhere; a node is down after 15 s"
                         .formatted(lost, nodes / 10));
@@ -253,7 +286,7 @@ final class FleetBench {
     }
 
     private void check() throws IOException {
-        var step = new Step();
+        var step = step();
         for (var wrong = FleetCheck.difference(fleet, leader.api());
                 wrong.isPresent();
                 wrong = FleetCheck.difference(fleet, leader.api())) {
@@ -334,48 +367,13 @@ final class FleetBench {
         out.printf(Locale.ROOT, "fleet.%s\t%.1f\t%s\t%s%n", name, value, unit, context);
     }
 
-    /** What has been used since a step began. */
-    private final class Step {
-        private final long beginNanos = fleet.nanoTime().getAsLong();
-        private final long rows = fleet.receivedRows();
-        private final Duration own = ownTime();
-        private final Map<RealManager, Duration> used = ofManagers(RealManager::processorTime);
-        private final Map<RealManager, Duration> compiled = ofManagers(RealManager::compilerTime);
+    private Step step() {
+        return new Step(fleet, managers);
+    }
 
-        private Map<RealManager, Duration> ofManagers(Function<RealManager, Duration> time) {
-            return managers.stream()
-                    .filter(manager -> manager.process().isAlive())
-                    .collect(Collectors.toMap(manager -> manager, time));
-        }
-
-        double compilerSeconds() {
-            return leader.compilerTime().minus(compiled.get(leader)).toMillis() / 1e3;
-        }
-
-        private static Duration ownTime() {
-            return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-        }
-
-        double seconds() {
-            return (fleet.nanoTime().getAsLong() - beginNanos) / 1e9;
-        }
-
-        double leaderSeconds() {
-            return leader.processorTime().minus(used.get(leader)).toMillis() / 1e3;
-        }
-
-        void print(String name, String context) {
-            figure(name, seconds(), "s", context);
-            figure(name + ".compiler", compilerSeconds(), "s", "of the leader's processor time");
-            figure(
-                    name + ".leader",
-                    leaderSeconds(),
-                    "s",
-                    "of processor time; the simulated nodes took %d s and got %d rows of tables; failed calls: %s"
-                            .formatted(
-                                    ownTime().minus(own).toSeconds(),
-                                    fleet.receivedRows() - rows,
-                                    fleet.takeFailures()));
-        }
+    private void print(Step step, String name, String context) {
+        figure(name, step.seconds(), "s", context);
+        figure(name + ".compiler", step.compilerSeconds(leader), "s", "of the leader's processor time");
+        figure(name + ".leader", step.processorSeconds(leader), "s", "of processor time; " + step.ofNodes());
     }
 }

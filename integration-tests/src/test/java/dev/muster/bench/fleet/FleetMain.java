@@ -1,18 +1,19 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.pki.ManagerAddress;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 
 /**
- * {@code FleetMain NODES INGRESS-NODES TASKS WARM ADDRESS,DIRECTORY,PID…}, with one such argument for each manager. {@code TOKEN} has the
+ * {@code FleetMain NODES INGRESS-NODES TASKS WARM OVERLOAD-SECONDS ADDRESS,DIRECTORY,PID…}, with one such argument for each manager. {@code TOKEN} has the
  * join token, and {@code LINK} the link of {@code muster dashboard}.
  */
 public final class FleetMain {
     private FleetMain() {}
 
     public static void main(String[] args) throws Exception {
-        var managers = Arrays.stream(args).skip(4).map(RealManager::parse).toList();
+        var managers = Arrays.stream(args).skip(5).map(RealManager::parse).toList();
         var addresses = managers.stream()
                 .map(manager -> manager.address() + ":" + ManagerAddress.DEFAULT_PORT)
                 .toList();
@@ -21,6 +22,7 @@ public final class FleetMain {
                     .run(
                             Integer.parseInt(args[1]),
                             Boolean.parseBoolean(args[3]),
+                            Duration.ofSeconds(Long.parseLong(args[4])),
                             System.getenv("TOKEN"),
                             System.getenv("LINK"));
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A manager's daemon on this machine. Its JVM logs safepoints, and prints a histogram of its heap on SIGQUIT.
+ * A manager's daemon on this machine. Its JVM logs safepoints and collections, and prints a histogram of its heap on SIGQUIT.
  *
  * @param directory has its sockets and its log
  */
@@ -21,6 +21,8 @@ record RealManager(String address, Path directory, ProcessHandle process) {
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
     private static final Pattern COMPILER = Pattern.compile("CompilerThre\\)(?: \\S+){11} (\\d+) (\\d+)");
     private static final Pattern LIVE = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
+
+    private static final Pattern COLLECTION = Pattern.compile(" (\\d+)M->(\\d+)M");
 
     /** From {@code ADDRESS,DIRECTORY,PID}. */
     static RealManager parse(String text) {
@@ -71,11 +73,36 @@ record RealManager(String address, Path directory, ProcessHandle process) {
     }
 
     /** Makes the JVM collect all garbage and count what is left. This pauses the daemon. */
-    void countObjects() throws IOException {
-        new ProcessBuilder("sh", "-c", "kill -QUIT " + process.pid())
-                .start()
-                .onExit()
-                .join();
+    void countObjects() {
+        shell("kill -QUIT $0");
+    }
+
+    /** Stops the daemon for four fifths of the time, but never for long enough to cause an election by itself. */
+    void starve(Duration time) {
+        shell("while ((SECONDS < " + time.toSeconds()
+                + ")); do kill -STOP $0; sleep 0.32; kill -CONT $0; sleep 0.08; done");
+    }
+
+    private void shell(String script) {
+        try {
+            new ProcessBuilder("bash", "-c", script, "" + process.pid())
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What the JVM has allocated until its last collection. */
+    long allocatedBytes() throws IOException {
+        long mib = 0;
+        long left = 0;
+        for (var collection : COLLECTION.matcher(log()).results().toList()) {
+            mib += Long.parseLong(collection.group(1)) - left;
+            left = Long.parseLong(collection.group(2));
+        }
+        return mib << 20;
     }
 
     /** The result of {@link #countObjects}; 0 until there is one. */

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -89,7 +90,13 @@ final class SimulatedNode {
         return session.map(SimulatedSession::term).orElse(0L);
     }
 
-    /** Drops the connections for good. */
+    /** Connects again, within the longest pause between a real agent's attempts. */
+    void revive() {
+        killed = false;
+        fleet.after(Duration.ofMillis(fleet.random().nextLong(8000)), this::connect);
+    }
+
+    /** Drops the connections, and opens no more. */
     void kill() {
         killed = true;
         session.ifPresent(SimulatedSession::close);

@@ -176,6 +176,7 @@ final class SimulatedSession {
             return;
         }
         reporting = true;
+        fleet.reported();
         var request = UpdateTaskStatusRequest.newBuilder().setSessionId(id).addAllUpdates(batch);
         dispatcher.withDeadlineAfter(CALL_TIMEOUT).updateTaskStatus(request.build(), answers("statuses", _ -> {
             node.tasks.accepted(batch);
