@@ -8,6 +8,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.disruption.Disruptions;
+import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
@@ -37,10 +38,13 @@ public record Drain(String title, String summary, List<Effect> effects, String b
         Map<String, Long> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .collect(Collectors.groupingBy(Task::getServiceId, TreeMap::new, Collectors.counting()));
+        var ready = state.nodes().values().stream()
+                .filter(other -> Nodes.mark(other) == Mark.OK)
+                .toList();
         List<Effect> effects = tasks.entrySet().stream()
                 .flatMap(entry -> state.service(entry.getKey()).stream()
                         .map(service -> held(state, node, service, now)
-                                .orElseGet(() -> effect(state, node, service, entry.getValue()))))
+                                .orElseGet(() -> effect(state, node, service, entry.getValue(), ready))))
                 .sorted(Comparator.comparing(Effect::mark, Comparator.comparing(mark -> mark != Mark.BAD))
                         .thenComparing(Effect::service))
                 .toList();
@@ -100,6 +104,9 @@ public record Drain(String title, String summary, List<Effect> effects, String b
 
     /** A member that the limit on planned stops keeps running. */
     private static Optional<Effect> held(ClusterState state, Node leaving, Service service, Instant now) {
+        if (!Members.areIn(service)) {
+            return Optional.empty();
+        }
         var tasks = state.tasksByNode(leaving.getId()).values().stream()
                 .filter(task -> TaskStates.runs(task) && task.getServiceId().equals(service.getId()))
                 .toList();
@@ -113,7 +120,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                         "keeps running, and " + wait.reason().text()));
     }
 
-    private static Effect effect(ClusterState state, Node leaving, Service service, long there) {
+    private static Effect effect(ClusterState state, Node leaving, Service service, long there, List<Node> ready) {
         String name = service.getSpec().getAnnotations().getName();
         if (service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob()) {
             return new Effect(Mark.OFF, name, there, "ends: it has one task for each active node");
@@ -129,9 +136,6 @@ public record Drain(String title, String summary, List<Effect> effects, String b
         if (!RoomElsewhere.restarts(service)) {
             return new Effect(Mark.BAD, name, there, "stops: its restart policy is none");
         }
-        var ready = state.nodes().values().stream()
-                .filter(node -> Nodes.mark(node) == Mark.OK)
-                .toList();
         if (!new RoomElsewhere(new Fit(state), service, ready).hasRoom(leaving.getId(), there)) {
             return new Effect(Mark.BAD, name, there, "stops: no other active node can run it");
         }
