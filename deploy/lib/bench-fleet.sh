@@ -16,6 +16,7 @@ simulated_nodes() {
     TOKEN=$(on 1 muster swarm join-token -q worker) nsenter --target "$outside" --net \
         "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn1g -Xms4g -Xmx4g -Dio.netty.leakDetection.level=disabled \
+        -Djava.util.logging.config.file=/dev/null \
         -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" "dev.muster.bench.fleet.$1" "${@:2}"
 }
 

@@ -4,8 +4,11 @@ import dev.muster.api.NodeHost;
 import dev.muster.api.SessionMessage;
 import dev.muster.manager.state.ClusterState;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ final class AgentSession {
     private final String nodeId;
     private final NodeHost host;
     private final LatestOnlyStream<SessionMessage> messageStream;
+    private final CountDownLatch starting = new CountDownLatch(1);
     private volatile long heardNanos;
     private volatile @Nullable SessionMessage lastSent;
     private @Nullable AssignmentFeed feed;
@@ -51,6 +55,16 @@ final class AgentSession {
 
     void heard(long nowNanos) {
         heardNanos = nowNanos;
+    }
+
+    /** Notes that its first set of assignments is sent. */
+    void started() {
+        starting.countDown();
+    }
+
+    /** Waits for that, or for its end. */
+    void awaitStart(Duration atMost) throws InterruptedException {
+        var _ = starting.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     boolean isOpen() {
@@ -103,6 +117,7 @@ final class AgentSession {
                 feed.close();
             }
         }
+        starting.countDown();
         messageStream.end(status);
     }
 }

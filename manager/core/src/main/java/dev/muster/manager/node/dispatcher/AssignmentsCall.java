@@ -99,7 +99,7 @@ final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
         feed = opened;
         Thread.ofVirtual().name("assignments-" + nodeId).start(() -> {
             try {
-                send(owner, opened);
+                send(owner, session, opened);
                 end(session.endOfStream());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -111,9 +111,11 @@ final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
         });
     }
 
-    private void send(Dispatcher owner, AssignmentFeed opened) throws InterruptedException {
+    private void send(Dispatcher owner, AgentSession session, AssignmentFeed opened) throws InterruptedException {
         for (var next = Optional.of(firstSet(opened)); next.isPresent(); next = opened.await(stream::isReady)) {
-            if (!send(next.get(), opened)) {
+            boolean sent = send(next.get(), opened);
+            session.started();
+            if (!sent) {
                 return;
             }
             // A change that makes no difference to this agent counts as confirmed.

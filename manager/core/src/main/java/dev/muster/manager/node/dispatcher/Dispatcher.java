@@ -164,12 +164,11 @@ final class Dispatcher implements AutoCloseable {
         presence.pass(states.current(), id -> endSession(id, DispatcherStatus.over("no heartbeat: register again")));
     }
 
-    /**
-     * A node registers.
-     *
-     * @param address where its connection comes from
-     * @throws StatusRuntimeException if the node cannot register
-     */
+    void registrationWaits() {
+        presence.leaderIsBehind(states.current());
+    }
+
+    /** Registers a node whose connection comes from the address, or throws its refusal. */
     AgentSession register(
             String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> messageStream) {
         NodeClaims.requireSizeLimit(nodeId, request.getDescription());
@@ -227,10 +226,7 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /**
-     * Opens the session's stream of assignments at the latest state that the updates have reached. The agent already
-     * has the known tables.
-     */
+    /** Opens the stream of assignments at the latest state that the updates have reached. The agent has the known tables. */
     synchronized AssignmentFeed openFeed(AgentSession session, List<KnownTable> known) {
         var feed = session.openFeed(() -> new AssignmentFeed(session.nodeId(), known, tables, stops, generations))
                 .orElseThrow(session::endOfStream);
@@ -345,6 +341,7 @@ final class Dispatcher implements AutoCloseable {
         }
         // Without the lock: a feed may be busy with a large table, and heartbeats must not wait for that.
         int told = 0;
+        long begin = nanoTime.getAsLong();
         for (var feed : feeds) {
             if (feed.mark(next, changes)) {
                 told++;
@@ -359,7 +356,7 @@ final class Dispatcher implements AutoCloseable {
         update.touched().ids(Kind.KIND_NODE).stream()
                 .filter(nodeId -> update.after().node(nodeId).isEmpty())
                 .forEach(this::removed);
-        return Pacing.pauseAfter(told, changes.nodes());
+        return Pacing.pauseAfter(told, changes.nodes(), Duration.ofNanos(nanoTime.getAsLong() - begin));
     }
 
     private synchronized List<AssignmentFeed> feeds() {

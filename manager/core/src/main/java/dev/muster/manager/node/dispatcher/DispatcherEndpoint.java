@@ -71,6 +71,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     private final Semaphore firstSets =
             new Semaphore(Math.max(2, Runtime.getRuntime().availableProcessors() / 2), true);
 
+    private final SessionQueue starts = new SessionQueue(SessionQueue.PLACES, SessionQueue.MAX_WAIT);
     private final AtomicReference<@Nullable Dispatcher> current = new AtomicReference<>();
 
     /**
@@ -169,12 +170,20 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         var messageStream = LatestOnlyStream.to(stream);
         var caller = Caller.current();
         election.await();
-        if (Context.current().isCancelled()) {
-            // The agent has given up, and this must not replace its next session.
-            return;
-        }
         try {
-            dispatcher().register(caller.node().nodeId(), caller.address(), request, messageStream);
+            var leading = dispatcher();
+            starts.start(
+                    () -> {
+                        if (Context.current().isCancelled()) {
+                            // This must not replace the agent's next session.
+                            throw DispatcherStatus.over("the agent has given up");
+                        }
+                        return dispatcher().register(caller.node().nodeId(), caller.address(), request, messageStream);
+                    },
+                    leading::registrationWaits);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            messageStream.end(DispatcherStatus.notLeader(leader.get()));
         } catch (StatusRuntimeException e) {
             messageStream.end(e);
         } catch (RuntimeException e) {

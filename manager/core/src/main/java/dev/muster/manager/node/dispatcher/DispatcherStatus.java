@@ -65,6 +65,13 @@ final class DispatcherStatus {
                 .asRuntimeException();
     }
 
+    /** UNAVAILABLE: try again after a pause. */
+    static StatusRuntimeException busy() {
+        return Status.UNAVAILABLE
+                .withDescription("the leader is busy with the registrations of other nodes")
+                .asRuntimeException();
+    }
+
     /** ABORTED: this session or stream is over because a newer one took its place, or its heartbeats stopped. */
     static StatusRuntimeException over(String why) {
         return Status.ABORTED.withDescription(why).asRuntimeException();

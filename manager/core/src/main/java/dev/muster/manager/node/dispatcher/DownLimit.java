@@ -10,8 +10,8 @@ final class DownLimit {
     /** A fifth of the nodes may be down at once, and any {@linkplain NodePresence#CROWD crowd}. */
     private static final double SHARE_AT_ONCE = 0.2;
 
-    /** A hundredth may follow in each second, and at least one. So the last is down after 80 seconds at the latest. */
-    private static final double SHARE_PER_SECOND = 0.01;
+    /** One more may follow in each second, or this share. A leader of 5,000 nodes can replace the tasks of ten in that time. */
+    private static final double SHARE_PER_SECOND = 0.002;
 
     private final LongSupplier nanoTime;
     private long lastNanos;

@@ -68,7 +68,8 @@ final class Heartbeats {
 
     /** No node counts as silent within this time. */
     synchronized void postpone(Duration time) {
-        postponedUntilNanos = nanoTime.getAsLong() + time.toNanos();
+        long now = nanoTime.getAsLong();
+        postponedUntilNanos = now + Math.max(time.toNanos(), postponedUntilNanos - now);
     }
 
     synchronized void forget(String nodeId) {

@@ -141,6 +141,11 @@ final class NodePresence {
         });
     }
 
+    /** Notes that a registration has to wait for others. Any silent node may be waiting too, and moving its tasks would add work. */
+    void leaderIsBehind(ClusterState state) {
+        heartbeats.postpone(SessionQueue.MAX_WAIT.plus(SessionMessages.period(state)));
+    }
+
     boolean isAlive(String nodeId) {
         return heartbeats.alive(nodeId);
     }

@@ -1,5 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
+import dev.muster.api.Durations;
 import java.time.Duration;
 import java.util.Set;
 
@@ -10,6 +11,9 @@ final class Pacing {
 
     /** A set and its confirmation cost the leader a quarter of this, so it keeps time for its other work. */
     private static final Duration PER_NODE = Duration.ofMillis(1);
+
+    /** A leader that falls behind gives large rounds only a third of its time, with pauses of up to this. */
+    private static final Duration MAX_PER_NODE = Duration.ofMillis(4);
 
     private static final int FEW_NODES = 10;
 
@@ -26,11 +30,13 @@ final class Pacing {
 
     private Pacing() {}
 
-    /** The pause after a round that has told so many nodes of these changes. */
-    static Duration pauseAfter(int nodes, NodeChanges changes) {
+    /** The pause after a round that has told so many nodes of these changes, and has taken so long for that. */
+    static Duration pauseAfter(int nodes, NodeChanges changes, Duration took) {
         int tasks = changes.tasks().values().stream().mapToInt(Set::size).sum();
-        return PER_NODE.multipliedBy(Math.max(0, nodes - FEW_NODES))
+        var usual = PER_NODE.multipliedBy(Math.max(0, nodes - FEW_NODES))
                 .plus(PER_TASK.multipliedBy(Math.clamp(tasks - FEW_TASKS, 0, MAX_COUNTED_TASKS)));
+        var ofSlowRound = Durations.min(took.multipliedBy(2), MAX_PER_NODE.multipliedBy(nodes));
+        return nodes < NODES_AT_ONCE || ofSlowRound.compareTo(usual) < 0 ? usual : ofSlowRound;
     }
 
     /** How many nodes get the changes that {@linkplain TableChanges#unhurried can wait}, in each second. */

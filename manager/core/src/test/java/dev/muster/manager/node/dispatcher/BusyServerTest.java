@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A leader whose server cannot keep up with its nodes. */
 @Timeout(60)
@@ -65,9 +67,16 @@ class BusyServerTest {
 
     @Test
     void onlyLargeRoundsAreFollowedByAPause() {
-        assertThat(Pacing.pauseAfter(10, tasks(100))).isZero();
-        assertThat(Pacing.pauseAfter(1010, tasks(0))).isEqualTo(Duration.ofSeconds(1));
-        assertThat(Pacing.pauseAfter(1, tasks(5000))).isEqualTo(Duration.ofSeconds(1));
+        assertThat(Pacing.pauseAfter(10, tasks(100), Duration.ZERO)).isZero();
+        assertThat(Pacing.pauseAfter(1010, tasks(0), Duration.ZERO)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(Pacing.pauseAfter(1, tasks(5000), Duration.ZERO)).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 60, 0", "2010, 0, 2000", "2010, 3, 6000", "2010, 60, 8040"})
+    void aLargeRoundThatWasSlowIsFollowedByALongerPause(int nodes, int tookSeconds, int pauseMillis) {
+        assertThat(Pacing.pauseAfter(nodes, tasks(0), Duration.ofSeconds(tookSeconds)))
+                .hasMillis(pauseMillis);
     }
 
     private static NodeChanges tasks(int count) {

@@ -81,15 +81,27 @@ class ReturningCrowdTest {
         assertThat(after(15, ids.getLast())).as("gets no new tasks").isEqualTo(NodeState.NODE_DISCONNECTED);
         assertThat(down(ids)).isEqualTo(40);
         fixture.pass(Duration.ofSeconds(5));
-        assertThat(down(ids)).isEqualTo(50);
+        assertThat(down(ids)).isEqualTo(45);
 
         var back = fixture.agent(ids.getLast());
-        for (int seconds = 0; seconds < 80; seconds += 5) {
+        for (int seconds = 0; seconds < 160; seconds += 5) {
             assertThat(after(5, back.nodeId)).isEqualTo(NodeState.NODE_READY);
             fixture.dispatcher.heartbeat(back.nodeId, back.session.id());
         }
         assertThat(down(ids)).isEqualTo(199);
         assertThat(after(15, back.nodeId)).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void noneIsDownWhileRegistrationsHaveToWait() {
+        var node = disconnect(1).getFirst();
+        for (int i = 0; i < 5; i++) {
+            assertThat(after(14, node)).isEqualTo(NodeState.NODE_DISCONNECTED);
+            fixture.dispatcher.registrationWaits();
+        }
+
+        assertThat(after(19, node)).isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(after(1, node)).isEqualTo(NodeState.NODE_DOWN);
     }
 
     private long down(List<String> ids) {
