@@ -145,11 +145,11 @@ final class Fleet implements AutoCloseable {
     void cutOff(int kept, Runnable meanwhile) {
         var cut = ask(all -> {
             var rest = List.copyOf(all.subList(kept, all.size()));
-            rest.forEach(SimulatedNode::kill);
+            rest.forEach(node -> node.cutOff(true));
             return rest;
         });
         meanwhile.run();
-        execute(() -> cut.forEach(SimulatedNode::revive));
+        execute(() -> cut.forEach(node -> node.cutOff(false)));
     }
 
     Traffic traffic() {

@@ -9,12 +9,12 @@ import dev.muster.worker.agent.LinkFailure;
 import dev.muster.worker.agent.ManagerSearch;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
  * agent does. Only the fleet's thread uses this.
  */
 final class SimulatedNode {
+    private static final LinkFailure CUT = LinkFailure.of("any", Status.UNAVAILABLE.asRuntimeException());
+
     private final Fleet fleet;
     private final NodeIdentity identity;
     private final SslContext tls;
@@ -37,6 +39,7 @@ final class SimulatedNode {
 
     private Optional<SimulatedSession> session = Optional.empty();
     private boolean killed;
+    private boolean cut;
 
     SimulatedNode(Fleet fleet, NodeIdentity identity, InetAddress address, NodeDescription description) {
         this.fleet = fleet;
@@ -60,7 +63,13 @@ final class SimulatedNode {
 
     void connect() {
         if (!killed) {
-            var next = new SimulatedSession(fleet, this, search.next());
+            var link = search.next();
+            if (cut) {
+                link.close();
+                failed(CUT);
+                return;
+            }
+            var next = new SimulatedSession(fleet, this, link);
             session = Optional.of(next);
             next.register(description);
         }
@@ -90,13 +99,17 @@ final class SimulatedNode {
         return session.map(SimulatedSession::term).orElse(0L);
     }
 
-    /** Connects again, within the longest pause between a real agent's attempts. */
-    void revive() {
-        killed = false;
-        fleet.after(Duration.ofMillis(fleet.random().nextLong(8000)), this::connect);
+    /** Drops the connections. All attempts fail until it is called with false. */
+    void cutOff(boolean isCut) {
+        cut = isCut;
+        if (cut && session.isPresent()) {
+            session.get().close();
+            search.disconnect();
+            failed(CUT);
+        }
     }
 
-    /** Drops the connections, and opens no more. */
+    /** Drops the connections for good. */
     void kill() {
         killed = true;
         session.ifPresent(SimulatedSession::close);

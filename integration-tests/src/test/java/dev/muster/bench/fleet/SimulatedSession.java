@@ -68,7 +68,7 @@ final class SimulatedSession {
     void register(NodeDescription description) {
         dispatcher.session(
                 SessionRequest.newBuilder().setDescription(description).build(), answers("session", message -> {
-                    node.search.learn(message.getManagersList());
+                    node.search.learn(message);
                     if (id.isEmpty()) {
                         begin(message);
                     }

@@ -88,7 +88,7 @@ final class ManagerConnection {
         var channels = new ManagerChannels(links::open, links.tls()::identity);
         this.search =
                 new ManagerSearch(directory, channels, backoff, parts.node().nanoClock());
-        search.learn(parts.memory().session().getManagersList());
+        search.learn(parts.memory().session());
     }
 
     void run() {
@@ -280,7 +280,7 @@ final class ManagerConnection {
 
     private void notifyListener(SessionMessage before, SessionMessage now) {
         if (!now.getManagersList().isEmpty()) {
-            search.learn(now.getManagersList());
+            search.learn(now);
             if (!now.getManagersList().equals(before.getManagersList())) {
                 listener.managersChanged(now.getManagersList());
             }

@@ -1,8 +1,10 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.Durations;
 import dev.muster.api.Generation;
 import dev.muster.api.LeaderNotice;
 import dev.muster.api.Peer;
+import dev.muster.api.SessionMessage;
 import dev.muster.pki.NodeIdentity;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
@@ -66,9 +68,10 @@ public final class ManagerSearch {
         this.nanoClock = nanoClock;
     }
 
-    /** Notes the managers that a session has named. */
-    public void learn(List<Peer> managers) {
-        directory.learn(managers.stream()
+    /** Notes what a session has said about the managers. */
+    public synchronized void learn(SessionMessage session) {
+        backoff.growUpTo(Durations.positive(session.getMaxRetryPause(), ReconnectPauses.MAX_DURATION));
+        directory.learn(session.getManagersList().stream()
                 .sorted(Comparator.comparing(Peer::getNodeId))
                 .map(Peer::getAddress)
                 .toList());

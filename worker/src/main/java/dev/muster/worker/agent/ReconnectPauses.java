@@ -4,7 +4,7 @@ import dev.muster.host.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Pauses between attempts to reach a manager: 100 ms, doubling to 8 s, each shortened at random. Not thread-safe. */
+/** Pauses between attempts to reach a manager: 100 ms, doubling to 8 s or to what the managers say, each shortened at random. Not thread-safe. */
 final class ReconnectPauses {
     static final Duration FIRST = Duration.ofMillis(100);
     static final Duration MAX_DURATION = Duration.ofSeconds(8);
@@ -32,9 +32,14 @@ final class ReconnectPauses {
 
     private final RandomGenerator random;
     private Duration next = FIRST;
+    private Duration max = MAX_DURATION;
 
     ReconnectPauses(RandomGenerator random) {
         this.random = random;
+    }
+
+    void growUpTo(Duration longest) {
+        max = longest;
     }
 
     void reset() {
@@ -43,7 +48,7 @@ final class ReconnectPauses {
 
     /** A random time from half to all of the current pause, so that nodes do not all reconnect at the same time. */
     Duration pause() {
-        return pause(MAX_DURATION);
+        return pause(max);
     }
 
     /** The next pause, limited to {@code longest}. Later pauses grow from the limited value. */

@@ -49,9 +49,11 @@ class ManagerSearchTest {
 
     @BeforeEach
     void begin() throws InterruptedException {
-        search.learn(Stream.of(leader, second, third)
-                .map(one -> Peer.newBuilder().setAddress(one.address()).build())
-                .toList());
+        search.learn(SessionMessage.newBuilder()
+                .addAllManagers(Stream.of(leader, second, third)
+                        .map(one -> Peer.newBuilder().setAddress(one.address()).build())
+                        .toList())
+                .build());
         register();
         search.assigned(Generation.newBuilder().setTerm(5).build());
         search.standBy();

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.muster.api.ListenRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Peer;
+import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.pki.TlsContexts;
 import io.grpc.Status;
@@ -124,9 +125,11 @@ class StandbyConnectionsTest {
     }
 
     private void standBy(String... managers) {
-        search.learn(Stream.of(managers)
-                .map(address -> Peer.newBuilder().setAddress(address).build())
-                .toList());
+        search.learn(SessionMessage.newBuilder()
+                .addAllManagers(Stream.of(managers)
+                        .map(address -> Peer.newBuilder().setAddress(address).build())
+                        .toList())
+                .build());
         search.standBy();
     }
 }

@@ -88,7 +88,8 @@ final class ManagerServer implements AutoCloseable {
         this.nodeId = tls.identity().nodeId();
         this.relay = new Relay(
                 leader -> ManagerChannel.ofRelay(leader, tls.client(), context.loops()), MAX_CALLS_PER_CONNECTION);
-        var handshakes = HandshakeQueue.exempting(peer -> isManager(states.current(), peer));
+        var handshakes = HandshakeQueue.exempting(
+                peer -> isManager(states.current(), peer), context.sources().nanoTime());
         var builder = NettyServerBuilder.forAddress(listen)
                 .bossEventLoopGroup(context.loops())
                 .workerEventLoopGroup(context.loops())

@@ -238,9 +238,9 @@ final class NodePresence {
         var nodes = new TreeMap<String, List<String>>();
         for (var node : heartbeats.takeSilent()) {
             var id = node.nodeId();
-            returning.remove(id);
             var grace = registering.containsKey(id) ? Optional.of(RETRY) : reports.graceLeft(id);
             if (grace.isPresent()) {
+                returning.remove(id);
                 heartbeats.expectIfSilent(id, Collections.min(List.of(grace.get(), RESTART_CHECK)));
                 continue;
             }
@@ -252,10 +252,13 @@ final class NodePresence {
                 LOG.log(INFO, "node {0} is silent", id);
             }
             if (limit.admit(clusterSize)) {
+                returning.remove(id);
                 silentNodes.remove(id);
                 nodes.computeIfAbsent(message, _ -> new ArrayList<>()).add(id);
             } else {
                 silentNodes.put(id, message);
+                // While some of these come back, the others are probably on their way.
+                await(id);
                 heartbeats.expectIfSilent(id, RETRY);
             }
         }

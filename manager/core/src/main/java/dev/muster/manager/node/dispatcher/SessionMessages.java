@@ -18,11 +18,19 @@ import java.util.stream.Stream;
 
 /** The messages that tell an agent about itself and about the cluster as a whole. Pure. */
 final class SessionMessages {
+    /** Agents that all try again after 8 s would leave the managers of a large cluster no time to let any in. */
+    private static final int NODES_PER_RETRY_STEP = 500;
+
+    private static final Duration RETRY_STEP = Duration.ofSeconds(8);
+
     private SessionMessages() {}
 
     /** The part that is the same for all agents. */
     static SessionMessage forAll(ClusterState state) {
         var message = SessionMessage.newBuilder().setHeartbeatPeriod(Durations.of(period(state)));
+        if (retrySteps(state) > 1) {
+            message.setMaxRetryPause(Durations.of(RETRY_STEP.multipliedBy(retrySteps(state))));
+        }
         for (var node : state.managers().values()) {
             if (!node.getManagerStatus().getAddress().isEmpty()) {
                 message.addManagers(Peer.newBuilder()
@@ -86,6 +94,7 @@ final class SessionMessages {
     /** Whether the update may change what all agents are told, and not only what the touched nodes are told. */
     static boolean concernsAll(ClusterStates.Update update) {
         return update.touched().touches(Kind.KIND_CLUSTER)
+                || retrySteps(update.before()) != retrySteps(update.after())
                 || update.touched().ids(Kind.KIND_NODE).stream()
                         .anyMatch(id -> isManager(update.before(), id) || isManager(update.after(), id))
                 || !AddressCandidates.fencedWithoutSession(update.before())
@@ -96,6 +105,10 @@ final class SessionMessages {
     static Duration period(ClusterState state) {
         return ClusterSettings.heartbeatPeriod(
                 state.cluster().map(cluster -> cluster.getSpec()).orElse(ClusterSpec.getDefaultInstance()));
+    }
+
+    private static int retrySteps(ClusterState state) {
+        return Math.max(1, state.nodes().size() / NODES_PER_RETRY_STEP);
     }
 
     private static boolean isManager(ClusterState state, String nodeId) {

@@ -6,11 +6,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -22,14 +24,24 @@ public final class HandshakeQueue {
     /** For each thread. A new JVM works them off within a second, and an agent waits for five. */
     private static final int MAX_WAITING = 16;
 
+    /** A thread that gets little processor time needs longer. A handshake waits for it twice. */
+    static final Duration MAX_DELAY = Duration.ofMillis(500);
+
+    /** These may wait longer: the first handshake of a new JVM takes a second. */
+    private static final int FEW = 4;
+
     private static final long IDLE_SECONDS = 10;
 
     private final Executor threads;
     private final int limit;
     private final Predicate<SocketAddress> exempt;
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final LongSupplier nanoTime;
 
-    HandshakeQueue(Executor threads, int limit, Predicate<SocketAddress> exempt) {
+    /** Since when each waits, the oldest first. */
+    private final Queue<Long> waiting = new LinkedBlockingQueue<>();
+
+    HandshakeQueue(Executor threads, int limit, Predicate<SocketAddress> exempt, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.threads = threads;
         this.limit = limit;
         this.exempt = exempt;
@@ -40,7 +52,7 @@ public final class HandshakeQueue {
      *
      * @param exempt the peers that are never turned away
      */
-    public static HandshakeQueue exempting(Predicate<SocketAddress> exempt) {
+    public static HandshakeQueue exempting(Predicate<SocketAddress> exempt, LongSupplier nanoTime) {
         int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         var threads = new ThreadPoolExecutor(
                 count,
@@ -50,7 +62,7 @@ public final class HandshakeQueue {
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name("handshake-", 0).factory());
         threads.allowCoreThreadTimeOut(true);
-        return new HandshakeQueue(threads, count * MAX_WAITING, exempt);
+        return new HandshakeQueue(threads, count * MAX_WAITING, exempt, nanoTime);
     }
 
     /** The executor for a gRPC server, which has only one for handshakes and calls. */
@@ -60,9 +72,9 @@ public final class HandshakeQueue {
                 calls.execute(task);
                 return;
             }
-            waiting.incrementAndGet();
+            waiting.add(nanoTime.getAsLong());
             threads.execute(() -> {
-                waiting.decrementAndGet();
+                waiting.remove();
                 task.run();
             });
         };
@@ -70,7 +82,9 @@ public final class HandshakeQueue {
 
     /** Whether a connection of this peer is to be closed before its handshake. */
     boolean turnsAway(SocketAddress peer) {
-        return waiting.get() >= limit && !exempt.test(peer);
+        var oldest = waiting.peek();
+        boolean slow = oldest != null && waiting.size() >= FEW && nanoTime.getAsLong() - oldest > MAX_DELAY.toNanos();
+        return (slow || waiting.size() >= limit) && !exempt.test(peer);
     }
 
     /** The first handler of one connection. It decides when the first bytes arrive, so silent peers keep nobody out. */

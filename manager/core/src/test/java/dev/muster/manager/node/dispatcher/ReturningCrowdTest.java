@@ -84,7 +84,9 @@ class ReturningCrowdTest {
         assertThat(down(ids)).isEqualTo(45);
 
         var back = fixture.agent(ids.getLast());
-        for (int seconds = 0; seconds < 160; seconds += 5) {
+        fixture.pass(Duration.ofSeconds(9));
+        assertThat(down(ids)).as("others may be on their way").isEqualTo(45);
+        for (int seconds = 0; seconds < 170; seconds += 5) {
             assertThat(after(5, back.nodeId)).isEqualTo(NodeState.NODE_READY);
             fixture.dispatcher.heartbeat(back.nodeId, back.session.id());
         }

@@ -16,7 +16,8 @@ class HandshakeQueueTest {
     private final List<Runnable> handshakes = new ArrayList<>();
     private final List<Runnable> calls = new ArrayList<>();
     private boolean fromManager;
-    private final HandshakeQueue queue = new HandshakeQueue(handshakes::add, 2, _ -> fromManager);
+    private long nanos;
+    private final HandshakeQueue queue = new HandshakeQueue(handshakes::add, 6, _ -> fromManager, () -> nanos);
     private final Executor executor = queue.beside(calls::add);
 
     @Test
@@ -32,8 +33,9 @@ class HandshakeQueueTest {
     @Test
     void whileTooManyHandshakesWaitOnlyManagersAreLetIn() throws Exception {
         var silent = List.of(connect(), connect(), connect());
-        assertThat(sayHello(connect())).isTrue();
-        assertThat(sayHello(connect())).isTrue();
+        for (int i = 0; i < 6; i++) {
+            assertThat(sayHello(connect())).isTrue();
+        }
         assertThat(sayHello(connect())).isFalse();
 
         handshakes.removeFirst().run();
@@ -41,6 +43,20 @@ class HandshakeQueueTest {
         assertThat(sayHello(silent.getLast())).isFalse();
 
         fromManager = true;
+        assertThat(sayHello(connect())).isTrue();
+    }
+
+    @Test
+    void fewerWaitWhileHandshakesAreSlow() throws Exception {
+        assertThat(sayHello(connect())).isTrue();
+        nanos += HandshakeQueue.MAX_DELAY.toNanos() + 1;
+        for (int i = 0; i < 3; i++) {
+            assertThat(sayHello(connect())).isTrue();
+        }
+        assertThat(sayHello(connect())).isFalse();
+
+        handshakes.removeFirst().run();
+        assertThat(sayHello(connect())).isTrue();
         assertThat(sayHello(connect())).isTrue();
     }
 
