@@ -102,6 +102,7 @@ public final class ManagerSearch {
     /** The attempt has become a session. */
     public synchronized void registered(String id) {
         directory.connected();
+        backoff.registered();
         sessionId = id;
         registered = true;
         registeredNanos = nanoClock.getAsLong();

@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.Durations;
 import dev.muster.host.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -40,6 +41,11 @@ final class ReconnectPauses {
 
     void growUpTo(Duration longest) {
         max = longest;
+    }
+
+    /** The longer pauses are for nodes without a session. One that has had a session would be marked as down meanwhile. */
+    void registered() {
+        next = Durations.min(next, MAX_DURATION);
     }
 
     void reset() {

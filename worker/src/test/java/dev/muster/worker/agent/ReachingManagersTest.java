@@ -65,6 +65,20 @@ class ReachingManagersTest {
     }
 
     @Test
+    void pausesGrowFurtherIfTheManagersSaySoUntilTheNextSession() {
+        var backoff = new ReconnectPauses(new Random(1));
+        backoff.growUpTo(Duration.ofSeconds(80));
+
+        assertThat(IntStream.range(0, 20)
+                        .mapToObj(_ -> backoff.pause())
+                        .toList()
+                        .subList(10, 20))
+                .allSatisfy(pause -> assertThat(pause).isBetween(Duration.ofSeconds(40), Duration.ofSeconds(80)));
+        backoff.registered();
+        assertThat(backoff.pause()).isLessThanOrEqualTo(Duration.ofSeconds(8));
+    }
+
+    @Test
     void nodesThatAreToldOfALeaderTogetherDoNotComeTogether() {
         var comings = IntStream.range(0, 400)
                 .mapToObj(seed -> new ReconnectPauses(new Random(seed)).beforeFollowing())
