@@ -23,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
  * agent does. Only the fleet's thread uses this.
  */
 final class SimulatedNode {
-    private static final LinkFailure CUT = LinkFailure.of("any", Status.UNAVAILABLE.asRuntimeException());
-
     private final Fleet fleet;
     private final NodeIdentity identity;
     private final SslContext tls;
@@ -66,7 +64,7 @@ final class SimulatedNode {
             var link = search.next();
             if (cut) {
                 link.close();
-                failed(CUT);
+                unreachable();
                 return;
             }
             var next = new SimulatedSession(fleet, this, link);
@@ -105,8 +103,12 @@ final class SimulatedNode {
         if (cut && session.isPresent()) {
             session.get().close();
             search.disconnect();
-            failed(CUT);
+            unreachable();
         }
+    }
+
+    private void unreachable() {
+        failed(LinkFailure.of("any", Status.UNAVAILABLE.asRuntimeException()));
     }
 
     /** Drops the connections for good. */

@@ -3,7 +3,6 @@ package dev.muster.net.link;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +51,9 @@ final class NetlinkReply {
     }
 
     private static byte[] value(ByteBuffer buffer, int at) {
-        return Arrays.copyOfRange(buffer.array(), at + 4, at + length(buffer, at));
+        var value = new byte[length(buffer, at) - 4];
+        buffer.get(at + 4, value);
+        return value;
     }
 
     int byteAt(int offset) {
