@@ -200,6 +200,7 @@ start)
     ;;
 net | routes | releases) shape=(--managers 1 --workers 2) ;;
 soak)
+    [ $((deploys % 40)) -eq 0 ] || die "--deploys must be a multiple of 40: each half deploys 20 stacks in turns"
     shape=(--managers 3 --workers 0)
     export MUSTERD_JAVA_OPTS="-XX:+PrintClassHistogram ${MUSTERD_JAVA_OPTS:-}"
     ;;
