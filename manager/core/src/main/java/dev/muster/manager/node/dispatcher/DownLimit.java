@@ -10,7 +10,7 @@ final class DownLimit {
     /** A fifth of the nodes may be down at once, and any {@linkplain NodePresence#CROWD crowd}. */
     private static final double SHARE_AT_ONCE = 0.2;
 
-    /** One more may follow in each second, or this share. A leader of 5,000 nodes can replace the tasks of ten in that time. */
+    /** This share may follow in each second, and at least one node. Of 5,000 nodes, a leader can replace ten per second. */
     private static final double SHARE_PER_SECOND = 0.002;
 
     private final LongSupplier nanoTime;

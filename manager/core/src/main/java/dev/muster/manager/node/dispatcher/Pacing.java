@@ -12,7 +12,7 @@ final class Pacing {
     /** A set and its confirmation cost the leader a quarter of this, so it keeps time for its other work. */
     private static final Duration PER_NODE = Duration.ofMillis(1);
 
-    /** A leader that falls behind gives large rounds only a third of its time, with pauses of up to this. */
+    /** The limit for the pause after a slow round. That pause is twice as long as the round, to leave time for other work. */
     private static final Duration MAX_PER_NODE = Duration.ofMillis(4);
 
     private static final int FEW_NODES = 10;

@@ -24,7 +24,7 @@ public final class HandshakeQueue {
     /** For each thread. A new JVM works them off within a second, and an agent waits for five. */
     private static final int MAX_WAITING = 16;
 
-    /** A thread that gets little processor time needs longer. A handshake waits for it twice. */
+    /** If the oldest has waited longer, no more are let in. Each connection passes the queue twice within its five seconds. */
     static final Duration MAX_DELAY = Duration.ofMillis(500);
 
     /** These may wait longer: the first handshake of a new JVM takes a second. */
