@@ -95,6 +95,18 @@ class ReturningCrowdTest {
     }
 
     @Test
+    void theNodesOfALargeClusterAreToldToPauseLonger() {
+        var sent = fixture.agent("node1").stream.sent;
+        assertThat(sent.getLast().hasMaxRetryPause()).isFalse();
+
+        IntStream.range(FIRST, FIRST + 1000)
+                .forEach(number -> fixture.cluster.create(Cluster3.node(number, List.of())));
+        fixture.dispatcher.passUpdates();
+
+        assertThat(sent.getLast().getMaxRetryPause().getSeconds()).isEqualTo(16);
+    }
+
+    @Test
     void noneIsDownWhileRegistrationsHaveToWait() {
         var node = disconnect(1).getFirst();
         for (int i = 0; i < 5; i++) {
