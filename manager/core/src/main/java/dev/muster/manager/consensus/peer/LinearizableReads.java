@@ -92,8 +92,9 @@ public final class LinearizableReads {
             waited = waited.plus(wait);
             wait = REMINDER.next(wait);
             if (waited.compareTo(APPLIED) > 0) {
-                throw new ReadFailedException("this manager does not receive committed entries: entry " + index
-                        + " of the log has not arrived within " + DurationText.exact(waited));
+                throw new ReadFailedException("this manager is behind the leader, and has not caught up within "
+                        + DurationText.exact(waited) + " (entry " + index + " of the log). It may be starting or"
+                        + " overloaded: try again in a moment, or use another manager");
             }
             if (log.leadingTerm() == 0) {
                 leaderIndex();

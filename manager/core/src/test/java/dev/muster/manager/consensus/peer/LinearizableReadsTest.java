@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Config;
 import dev.muster.api.NodeRole;
+import dev.muster.api.ReadsGrpc;
+import dev.muster.api.TermRequest;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
@@ -70,6 +72,14 @@ class LinearizableReadsTest {
             members.put(name, new Member(log, states, reads, server));
         }
         member("a").log().leadingTerm = 3;
+        // On a busy machine, a first handshake takes longer than a read may.
+        members.keySet().forEach(name -> {
+            var channel = address(name).flatMap(links::to).orElseThrow();
+            assertThat(ReadsGrpc.newBlockingStub(channel)
+                            .term(TermRequest.getDefaultInstance())
+                            .getRaftMemberId())
+                    .isEqualTo(name);
+        });
     }
 
     @AfterEach
@@ -125,6 +135,17 @@ class LinearizableReadsTest {
 
         assertThatThrownBy(member("b").reads()::read)
                 .isInstanceOf(ReadFailedException.class)
-                .hasMessageContaining("entry 10 of the log has not arrived");
+                .hasMessageContaining("is behind the leader")
+                .hasMessageContaining("entry 10 of the log");
+    }
+
+    @Test
+    void theLeaderAnnouncesACommitOnlyIfTheReaderLacksIt() {
+        member("b").reads().read();
+        assertThat(member("a").log().announcements).hasValue(0);
+
+        member("b").log().committed = 9;
+        member("b").reads().read();
+        assertThat(member("a").log().announcements).hasValue(1);
     }
 }

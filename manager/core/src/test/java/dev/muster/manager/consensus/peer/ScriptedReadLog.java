@@ -5,11 +5,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** A scripted log of epoch 7, with the voters a, b and c. Any thread may read; one thread writes and waits. */
 final class ScriptedReadLog implements ReadLog {
     private final String member;
+
+    final AtomicInteger announcements = new AtomicInteger();
 
     volatile long term = 3;
     volatile long leadingTerm;
@@ -55,7 +58,9 @@ final class ScriptedReadLog implements ReadLog {
     }
 
     @Override
-    public void announceCommitted() {}
+    public void announceCommitted() {
+        announcements.incrementAndGet();
+    }
 
     @Override
     public List<Set<String>> voters() {
