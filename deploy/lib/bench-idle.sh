@@ -6,8 +6,11 @@ idle_seconds=60
 # ticks PID: the processor time of a process and of its ended children, in hundredths of a second.
 ticks() { sed 's/.*) //' "/proc/$1/stat" | awk '{ print $12 + $13 + $14 + $15 }'; }
 
-# How often the living threads of a process have got a processor.
-wakeups() { cat "/proc/$1"/task/*/schedstat 2>/dev/null | awk '{ sum += $3 } END { print sum }'; }
+# wakeups PID: a line for each thread, which ends with how often it has got a processor.
+wakeups() { grep -s . "/proc/$1"/task/*/schedstat | tr : ' ' || true; }
+
+# wakeups_since PID LINES: leaves out the threads that have ended meanwhile.
+wakeups_since() { awk 'NR == FNR { before[$1] = $NF; next } { sum += $NF - before[$1] } END { print sum }' - <(wakeups "$1") <<<"$2"; }
 
 idle_runs() { [ "$(at "$1" service ls --filter name=idle- --format '{{.Replicas}}' | grep -c '^3/3')" = "$services" ]; }
 
@@ -21,7 +24,7 @@ idle_cost() {
         pid=${one#*=}
         figure "idle.${one%=*}.cpu" "$(awk "BEGIN { printf \"%.2f\", ($(ticks "$pid") - ${time_before[$one]}) / $idle_seconds }")" % \
             "of a core, over $idle_seconds s"
-        figure "idle.${one%=*}.wakeups" $((($(wakeups "$pid") - ${wakeups_before[$one]}) / idle_seconds)) /s "of all its threads"
+        figure "idle.${one%=*}.wakeups" $(($(wakeups_since "$pid" "${wakeups_before[$one]}") / idle_seconds)) /s "of all its threads"
         figure "idle.${one%=*}.memory" "$(awk '/^RssAnon/ { printf "%.0f", $2 / 1024 }' "/proc/$pid/status")" MiB "private"
     done
 }
