@@ -64,9 +64,7 @@ final class HealthPass {
         nodes.forEach(id -> put(Topic.CLONE, id, state.node(id).flatMap(node -> NodeHealth.cloned(state, node))));
         var changed = changedServices(nodes);
         changed.forEach(this::service);
-        if (review || !known(Topic.SPREAD).isEmpty()) {
-            replace(SpreadHealth.all(state), Topic.SPREAD);
-        }
+        spread();
         stacks();
         Stream.of(usage, before.findings().usage())
                 .flatMap(one -> one.traffic().entrySet().stream())
@@ -122,6 +120,13 @@ final class HealthPass {
         services = with(services, id, health);
         expiring = with(expiring, id, health.map(ServiceHealth::validUntil).filter(at -> at.isBefore(Instant.MAX)));
         put(Topic.SERVICE, id, health.flatMap(one -> one.problem(state)));
+    }
+
+    /** A problem ends at once, and begins only at a review. */
+    private void spread() {
+        var ids = new HashSet<>(review ? state.services().keySet() : Set.of());
+        known(Topic.SPREAD).values().forEach(problem -> ids.add(problem.getId()));
+        ids.forEach(id -> put(Topic.SPREAD, id, state.service(id).flatMap(one -> SpreadHealth.of(state, one))));
     }
 
     private void hosts(List<String> changedNodes) {

@@ -19,13 +19,9 @@ import java.util.Optional;
 final class SpreadHealth {
     private SpreadHealth() {}
 
-    static List<HealthProblem> all(ClusterState state) {
-        return state.services().values().stream()
-                .flatMap(service -> Optional.of(Members.crowded(state, service))
-                        .filter(tasks -> !tasks.isEmpty())
-                        .map(tasks -> problem(state, service, tasks))
-                        .stream())
-                .toList();
+    static Optional<HealthProblem> of(ClusterState state, Service service) {
+        var tasks = Members.crowded(state, service);
+        return tasks.isEmpty() ? Optional.empty() : Optional.of(problem(state, service, tasks));
     }
 
     /** Empty if the problem has ended only because no other node can take a member now. */
