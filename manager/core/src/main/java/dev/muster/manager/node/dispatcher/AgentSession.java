@@ -34,6 +34,7 @@ final class AgentSession {
         this.host = host;
         this.heardNanos = nowNanos;
         this.messageStream = messageStream;
+        messageStream.whenAbandoned(starting::countDown);
     }
 
     String id() {
@@ -62,7 +63,7 @@ final class AgentSession {
         starting.countDown();
     }
 
-    /** Waits for that, or for its end. */
+    /** Waits for that, for its end, or until the agent gives up. */
     void awaitStart(Duration atMost) throws InterruptedException {
         var _ = starting.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
     }

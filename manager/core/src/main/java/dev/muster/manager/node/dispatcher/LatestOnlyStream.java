@@ -2,6 +2,8 @@ package dev.muster.manager.node.dispatcher;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A stream on which only the newest message counts: a slow reader misses the ones between. Any thread. */
@@ -11,7 +13,7 @@ final class LatestOnlyStream<T> {
     private @Nullable T last;
     private boolean ended;
     private boolean abandoned;
-    private Runnable whenAbandoned = () -> {};
+    private final List<Runnable> whenAbandoned = new ArrayList<>();
 
     private LatestOnlyStream(ServerCallStreamObserver<T> stream) {
         this.stream = stream;
@@ -62,7 +64,7 @@ final class LatestOnlyStream<T> {
         boolean already;
         synchronized (this) {
             already = abandoned;
-            whenAbandoned = action;
+            whenAbandoned.add(action);
         }
         if (already) {
             action.run();
@@ -70,15 +72,15 @@ final class LatestOnlyStream<T> {
     }
 
     private void abandon() {
-        Runnable action;
+        List<Runnable> actions;
         synchronized (this) {
             if (ended) {
                 return;
             }
             ended = true;
             abandoned = true;
-            action = whenAbandoned;
+            actions = List.copyOf(whenAbandoned);
         }
-        action.run();
+        actions.forEach(Runnable::run);
     }
 }

@@ -14,7 +14,7 @@ final class SessionQueue {
     /** Enough to share log entries and to hide round trips. Their sets take a large cluster's leader a second or two. */
     static final int PLACES = 50;
 
-    /** A waiting call costs less than a repeated one. An agent gives up after 20 s. */
+    /** A waiting call costs less than a repeated one. An agent that has a connection gives up after 20 s. */
     static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
     /** An agent that never asks for its assignments keeps its place for this long. */

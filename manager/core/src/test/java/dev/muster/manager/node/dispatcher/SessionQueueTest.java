@@ -1,6 +1,7 @@
 package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -41,6 +42,17 @@ class SessionQueueTest {
         assertThatThrownBy(() -> queue.start(() -> register("node2"), () -> {}))
                 .hasMessageStartingWith("UNAVAILABLE: the leader is busy");
         assertThat(events).containsExactly("node1");
+    }
+
+    @Test
+    void anAgentThatGivesUpEndsItsStart() throws InterruptedException {
+        var agent = fixture.agent("node1");
+        var waiting = Thread.startVirtualThread(
+                () -> assertThatNoException().isThrownBy(() -> agent.session.awaitStart(Duration.ofDays(1))));
+
+        agent.stream.onCancel.run();
+
+        assertThat(waiting.join(Duration.ofSeconds(50))).isTrue();
     }
 
     @Test
