@@ -1,5 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
+import dev.muster.manager.service.placement.NodeEligibility;
 import java.util.function.LongSupplier;
 
 /**
@@ -7,7 +8,7 @@ import java.util.function.LongSupplier;
  * all their tasks would then add to its load, and crowd the nodes that are left. One thread.
  */
 final class DownLimit {
-    /** A fifth of the nodes may be down at once, and any {@linkplain NodePresence#CROWD crowd}. */
+    /** A fifth of the nodes may be down at once, and any {@linkplain NodeEligibility#CROWD crowd}. */
     private static final double SHARE_AT_ONCE = 0.2;
 
     /** This share may follow in each second, and at least one node. Of 5,000 nodes, a leader can replace ten per second. */
@@ -29,7 +30,7 @@ final class DownLimit {
         long now = nanoTime.getAsLong();
         marked = Math.max(0, marked - (now - lastNanos) / 1e9 * Math.max(1, nodes * SHARE_PER_SECOND));
         lastNanos = now;
-        if (marked + 1 > Math.max(NodePresence.CROWD, nodes * SHARE_AT_ONCE)) {
+        if (marked + 1 > Math.max(NodeEligibility.CROWD, nodes * SHARE_AT_ONCE)) {
             return false;
         }
         marked++;

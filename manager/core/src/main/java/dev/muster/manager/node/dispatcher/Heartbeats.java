@@ -18,6 +18,9 @@ final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
     static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
+    /** Other nodes that keep a leader busy do not hide a dead one for longer. Thousands return within half of this. */
+    private static final Duration MAX_POSTPONEMENT = Duration.ofMinutes(10);
+
     private final Map<String, Deadline> deadlines = new HashMap<>();
     private final LongSupplier nanoTime;
     private long sleepingSinceNanos;
@@ -95,7 +98,8 @@ final class Heartbeats {
                 deadlines.replaceAll((_, deadline) -> deadline.later(pausedNanos, now));
             }
             deadlines.entrySet().removeIf(entry -> {
-                boolean over = entry.getValue().deadlineNanos() - now <= 0 && postponedUntilNanos - now <= 0;
+                long late = now - entry.getValue().deadlineNanos();
+                boolean over = late >= (postponedUntilNanos - now > 0 ? MAX_POSTPONEMENT.toNanos() : 0);
                 if (over) {
                     silent.add(new Silent(entry.getKey(), entry.getValue().registered()));
                 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
+import static dev.muster.manager.service.placement.NodeEligibility.CROWD;
 import static java.lang.System.Logger.Level.INFO;
 
 import dev.muster.api.NodeDescription;
@@ -43,9 +44,6 @@ final class NodePresence {
      */
     private static final int PERIODS_AFTER_RETURN = 2;
 
-    /** If so many nodes are without a connection, a leader that answered too late is the likely cause. */
-    static final int CROWD = 20;
-
     /** The delay before a failed write is retried: an outcome may be unknown, or the log may be full. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -86,6 +84,9 @@ final class NodePresence {
     /** The awaited nodes, of the last leadership or of a crowd, with the signs that each has not given yet. */
     private final Map<String, Set<Sign>> returning = new ConcurrentHashMap<>();
 
+    /** Until then, an awaited node may be in a pause, after it was turned away while others came back. */
+    private volatile long pausesEndNanos;
+
     /** All that have been in the present crowd. Each is awaited once, so an unsteady node hides no dead one for ever. */
     private final Set<String> crowd = ConcurrentHashMap.newKeySet();
 
@@ -96,6 +97,7 @@ final class NodePresence {
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
         this.nanoTime = nanoTime;
+        this.pausesEndNanos = nanoTime.getAsLong();
         this.limit = new DownLimit(nanoTime);
         this.heartbeats = new Heartbeats(nanoTime);
         this.connections = new AgentConnections(nanoTime);
@@ -115,6 +117,10 @@ final class NodePresence {
      */
     long connected(String nodeId, ClusterState state) {
         long connection = connections.begin(nodeId);
+        if (hasNotReturned(nodeId)) {
+            pausesEndNanos =
+                    nanoTime.getAsLong() + SessionMessages.maxRetryPause(state).toNanos();
+        }
         lives(nodeId, Sign.REGISTRATION, state);
         return connection;
     }
@@ -148,6 +154,10 @@ final class NodePresence {
 
     boolean isAlive(String nodeId) {
         return heartbeats.alive(nodeId);
+    }
+
+    private boolean hasNotReturned(String nodeId) {
+        return returning.getOrDefault(nodeId, Set.of()).contains(Sign.REGISTRATION);
     }
 
     private void await(String nodeId) {
@@ -242,6 +252,10 @@ final class NodePresence {
             if (grace.isPresent()) {
                 returning.remove(id);
                 heartbeats.expectIfSilent(id, Collections.min(List.of(grace.get(), RESTART_CHECK)));
+                continue;
+            }
+            if (hasNotReturned(id) && nanoTime.getAsLong() - pausesEndNanos < 0) {
+                heartbeats.expectIfSilent(id, RETRY);
                 continue;
             }
             var message = silentNodes.get(id);

@@ -29,7 +29,7 @@ final class SessionMessages {
     static SessionMessage forAll(ClusterState state) {
         var message = SessionMessage.newBuilder().setHeartbeatPeriod(Durations.of(period(state)));
         if (retrySteps(state) > 1) {
-            message.setMaxRetryPause(Durations.of(RETRY_STEP.multipliedBy(retrySteps(state))));
+            message.setMaxRetryPause(Durations.of(maxRetryPause(state)));
         }
         for (var node : state.managers().values()) {
             if (!node.getManagerStatus().getAddress().isEmpty()) {
@@ -105,6 +105,11 @@ final class SessionMessages {
     static Duration period(ClusterState state) {
         return ClusterSettings.heartbeatPeriod(
                 state.cluster().map(cluster -> cluster.getSpec()).orElse(ClusterSpec.getDefaultInstance()));
+    }
+
+    /** The longest pause of an agent between two attempts to register. */
+    static Duration maxRetryPause(ClusterState state) {
+        return RETRY_STEP.multipliedBy(retrySteps(state));
     }
 
     private static int retrySteps(ClusterState state) {

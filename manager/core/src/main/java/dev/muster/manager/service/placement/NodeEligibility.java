@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** The consequences of a node's state and availability for tasks. Pure. */
 public final class NodeEligibility {
+    /** If so many nodes are without a connection, the leader or its network is the likely cause. */
+    public static final int CROWD = 20;
+
     private NodeEligibility() {}
 
     /** Whether the node takes new tasks. */

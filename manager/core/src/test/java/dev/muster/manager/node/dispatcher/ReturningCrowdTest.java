@@ -6,6 +6,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -37,7 +38,7 @@ class ReturningCrowdTest {
 
     @Test
     void noneIsDownWhileOthersStillComeBack() {
-        var nodes = disconnect(NodePresence.CROWD);
+        var nodes = disconnect(NodeEligibility.CROWD);
         for (var node : nodes.subList(0, 5)) {
             assertThat(after(8, nodes.getLast())).isEqualTo(NodeState.NODE_DISCONNECTED);
             fixture.agent(node);
@@ -49,7 +50,7 @@ class ReturningCrowdTest {
 
     @Test
     void noneIsDownWhileThoseThatHaveRegisteredStillSendTheirFirstHeartbeats() {
-        var nodes = disconnect(NodePresence.CROWD);
+        var nodes = disconnect(NodeEligibility.CROWD);
         fixture.pass(Duration.ofSeconds(3));
         var back = nodes.stream().map(fixture::agent).toList();
         for (var agent : back.subList(0, 5)) {
@@ -62,7 +63,7 @@ class ReturningCrowdTest {
 
     @Test
     void allAreDownAfterTheUsualTimeIfNoneComesBack() {
-        var nodes = disconnect(NodePresence.CROWD);
+        var nodes = disconnect(NodeEligibility.CROWD);
 
         assertThat(after(15, nodes.getLast())).isEqualTo(NodeState.NODE_DOWN);
     }
@@ -107,6 +108,28 @@ class ReturningCrowdTest {
     }
 
     @Test
+    void aNodeOfALargeClusterMayEndItsPauseBeforeItIsDown() {
+        var sleeper = disconnect(NodeEligibility.CROWD).getLast();
+        IntStream.range(100, 2100).forEach(number -> fixture.cluster.create(Cluster3.node(number, List.of())));
+        fixture.pass(Duration.ofSeconds(8));
+        fixture.agent("node" + FIRST);
+
+        assertThat(after(31, sleeper)).isEqualTo(NodeState.NODE_DISCONNECTED);
+        assertThat(after(2, sleeper)).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
+    void waitingRegistrationsHideADeadNodeForTenMinutesAtMost() {
+        var node = disconnect(1).getFirst();
+        for (int seconds = 10; seconds < 615; seconds += 10) {
+            assertThat(after(10, node)).isEqualTo(NodeState.NODE_DISCONNECTED);
+            fixture.dispatcher.registrationWaits();
+        }
+
+        assertThat(after(10, node)).isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
     void noneIsDownWhileRegistrationsHaveToWait() {
         var node = disconnect(1).getFirst();
         for (int i = 0; i < 5; i++) {
@@ -124,7 +147,7 @@ class ReturningCrowdTest {
 
     @Test
     void aNewLeaderWritesOnlyTheNodesThatStayAway() {
-        var nodes = disconnect(NodePresence.CROWD);
+        var nodes = disconnect(NodeEligibility.CROWD);
         fixture.cluster.node(
                 "node1",
                 node -> node.setRole(NodeRole.ROLE_MANAGER)
@@ -145,7 +168,7 @@ class ReturningCrowdTest {
 
     @Test
     void aCrowdHasThreePeriodsToFindANewLeader() {
-        var nodes = disconnect(NodePresence.CROWD);
+        var nodes = disconnect(NodeEligibility.CROWD);
         var next = fixture.dispatcher(fixture.cluster.log);
         next.markUnknown();
         long version = fixture.cluster.state().version();
@@ -189,7 +212,7 @@ class ReturningCrowdTest {
 
     @Test
     void aFewNodesDoNotWaitForEachOther() {
-        var nodes = disconnect(NodePresence.CROWD - 1);
+        var nodes = disconnect(NodeEligibility.CROWD - 1);
         fixture.pass(Duration.ofSeconds(8));
         fixture.agent(nodes.getFirst());
 
@@ -198,7 +221,7 @@ class ReturningCrowdTest {
 
     @Test
     void aNodeThatComesAndGoesProlongsTheWaitOnce() {
-        var nodes = disconnect(NodePresence.CROWD + 1);
+        var nodes = disconnect(NodeEligibility.CROWD + 1);
         for (int i = 0; i < 2; i++) {
             fixture.pass(Duration.ofSeconds(8));
             fixture.agent(nodes.getFirst()).stream.onCancel.run();
