@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What keeps a failover from coming too early, too often, or together with many others. Pure. */
@@ -87,9 +88,9 @@ record FailoverLimits(ClusterState state, Instant now) {
 
     /** If much fails at once, the cause is probably not the hosts. */
     Optional<String> widerFailure(String home) {
-        long down = state.nodes().values().stream()
-                .filter(node -> node.getId().equals(home) || node.getStatus().getState() == NodeState.NODE_DOWN)
-                .count();
+        long absent = nodesWith(home, status -> status != NodeState.NODE_READY);
+        // A crowd is marked as down only gradually.
+        long down = absent >= NodeEligibility.CROWD ? absent : nodesWith(home, NodeState.NODE_DOWN::equals);
         if (2 * down >= state.nodes().size()) {
             return Optional.of("with " + NodeName.of(state, home) + ", " + down + " of the "
                     + state.nodes().size()
@@ -109,6 +110,13 @@ record FailoverLimits(ClusterState state, Instant now) {
                 .filter(other -> !other.equals(home) && NodeEligibility.isDown(state.node(home)))
                 .findFirst()
                 .map(other -> "the failover from " + NodeName.of(state, other) + " comes first");
+    }
+
+    private long nodesWith(String home, Predicate<NodeState> status) {
+        return state.nodes().values().stream()
+                .filter(node -> node.getId().equals(home)
+                        || status.test(node.getStatus().getState()))
+                .count();
     }
 
     Optional<String> cancelled(VolumeGroup group, String home) {
