@@ -1,13 +1,14 @@
 #!/bin/bash
 # Runs a cluster on one machine, to try, test and measure Muster. The hosts are namespaces; one more host, 'outside',
 # stands for the rest of the network. Several clusters can run at the same time.
-#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --empty | --no-swarm] [--no-images] [--vpn MTU] [--docker]
+#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --empty | --no-swarm] [--no-images] [--vpn MTU] [--docker] [--small]
 #                              start it (default: 1 manager, 2 workers); returns when every node is ready
 #                              --bare: hosts and outside only   --no-swarm: musterd on each host, no swarm
 #                              --empty: hosts like new servers, each with its own files, systemd and sshd, and without
 #                              Muster or a JDK. root and the user 'deploy' (with sudo) can log in from host to host.
 #                              musterd-cache.service is masked
 #                              --no-images: leave the registry empty
+#                              --small: each node has 1 GB and half a core, together with its containers
 #                              --vpn: the nodes and the outside reach each other over wireguard-go, at 100.64.0.0/24 on
 #                              links wg0 with this MTU. The last worker is behind NAT
 #                              --docker: each node also runs a real dockerd, at its /var/run/docker.sock, and these form a Docker
@@ -40,7 +41,6 @@
 # options to every musterd that is started later. With MUSTER_PACKAGE=ROOT set for `up`, the hosts use the Debian
 # package that is unpacked in ROOT instead of this build, and have no JDK. On empty hosts, systemd runs musterd once
 # you install the package, with the host's own settings. They share only DIR with this machine.
-# With MUSTER_SMALL_HOSTS=1 set for `up` and `start`, each node has 1 GB and half a core, together with its containers.
 # With MUSTER_CLOCK_FILE=FILE set for `start`, the daemon's clock follows the offset in FILE, such as +120d (libfaketime).
 
 # shellcheck disable=SC2154 # the sourced files set some variables
@@ -115,7 +115,7 @@ power_on() {
     host_files "node-$1"
     mkdir -p "$dir/node-$1"
     host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
-    if [ -n "${MUSTER_SMALL_HOSTS:-}" ]; then cgroup_limit "$(host_cgroup "node-$1")" 1024 50; fi
+    if [ -n "$small" ]; then cgroup_limit "$(host_cgroup "node-$1")" 1024 50; fi
     disk_boot "$1"
     underlay_plug "$@"
     if [ -n "$vpn" ]; then vpn_up "$1"; fi
@@ -136,11 +136,12 @@ record_cluster() {
     local number
     mkdir -p "$dir"
     if [ -s "$dir/cluster.env" ]; then
-        local m=$managers w=$workers e=$empty v=$vpn d=$docker
+        local m=$managers w=$workers e=$empty v=$vpn d=$docker s=$small
         load_cluster
         if [ "$e" != "$empty" ]; then die "$dir has a cluster that was started ${empty:+with}${e:+without} --empty; 'down' it first"; fi
         if [ -n "$v" ] && [ "$v" != "$vpn" ]; then die "$dir has a cluster that was started without --vpn $v; 'down' it first"; fi
         if [ -n "$d" ] && [ -z "$docker" ]; then die "$dir has a cluster that was started without --docker; 'down' it first"; fi
+        if [ -n "$s" ] && [ -z "$small" ]; then die "$dir has a cluster that was started without --small; 'down' it first"; fi
         if [ -n "$shape_given" ] && [ "$m/$w" != "$managers/$workers" ]; then
             die "$dir has a cluster of $managers managers and $workers workers; 'down' it first for another shape"
         fi
@@ -148,8 +149,8 @@ record_cluster() {
     fi
     number=$(take_subnet)
     net=10.99.$number
-    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\nempty=%s\nvpn=%s\ndocker=%s\n' \
-        "$net" "$managers" "$workers" "$package" "$empty" "$vpn" "$docker" >"$dir/cluster.env.new"
+    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\nempty=%s\nvpn=%s\ndocker=%s\nsmall=%s\n' \
+        "$net" "$managers" "$workers" "$package" "$empty" "$vpn" "$docker" "$small" >"$dir/cluster.env.new"
     mv "$dir/cluster.env.new" "$dir/cluster.env"
 }
 
@@ -340,7 +341,7 @@ EOF
 case ${1:---help} in -h | --help) usage ;; esac
 command=$1
 shift
-dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' vpn='' docker='' arguments=()
+dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' vpn='' docker='' small='' arguments=()
 package=${MUSTER_PACKAGE:+$(realpath "$MUSTER_PACKAGE")}
 while [ $# -gt 0 ]; do
     case $1 in
@@ -352,6 +353,7 @@ while [ $# -gt 0 ]; do
     --empty) until=bare empty=yes ;;
     --no-swarm) until=daemons ;;
     --docker) docker=yes ;;
+    --small) small=yes ;;
     --no-images) images=no ;;
     --vpn) vpn=${2:?--vpn needs an MTU}; shift ;;
     --) shift; arguments+=("$@"); break ;;

@@ -24,13 +24,12 @@ usage() {
     exit 2
 }
 
-seed=$((RANDOM * 32768 + RANDOM)) events=50 build=yes only=()
+seed=$((RANDOM * 32768 + RANDOM)) events=50 build=yes options=()
 while [ $# -gt 0 ]; do
     case $1 in
     --seed) number --seed "${2:-}"; seed=$2; shift ;;
     --events) number --events "${2:-}"; events=$2; shift ;;
-    --ledger) only=(ledger) ;;
-    --small) export MUSTER_SMALL_HOSTS=1 ;;
+    --ledger | --small) options+=("$1") ;;
     --no-build) build=no ;;
     *) usage ;;
     esac
@@ -46,4 +45,4 @@ cd "$deploy/../integration-tests"
 [ -f target/test.classpath ] || die "there is no build to take: run it without --no-build"
 step "life: $events events from seed $seed"
 exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m -cp "target/test-classes:$(cat target/test.classpath)" \
-    dev.muster.life.LifeMain "$seed" "$events" "${only[@]}"
+    dev.muster.life.LifeMain "$seed" "$events" "${options[@]}"

@@ -37,7 +37,7 @@ daemon_spawn() {
             FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1)
     fi
     # What the daemon chooses on such a host. Here it sees the memory of the whole machine.
-    if [ -n "${MUSTER_SMALL_HOSTS:-}" ]; then export MUSTER_HEAP=512m; fi
+    if [ -n "$small" ]; then export MUSTER_HEAP=512m; fi
     host_spawn "node-$i" "$(daemon_pidfile "$i")" "$dir/node-$i/log" "${clock[@]}" \
         "$musterd" --data-dir "$dir/node-$i" --socket "$dir/node-$i/muster.sock" --cgroup-parent "/$(host_cgroup "node-$i")" \
         --registry-hosts "$dir/certs.d" --metrics-addr 0.0.0.0:9323 ${docker:+--open-firewall} "${more[@]}"

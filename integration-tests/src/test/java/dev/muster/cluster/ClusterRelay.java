@@ -38,6 +38,7 @@ final class ClusterRelay implements AutoCloseable {
                     && shape.workers() == other.workers()
                     && shape.images() == other.images()
                     && shape.vpn() == other.vpn()
+                    && shape.small() == other.small()
                     && other.swarm()
                     && !other.empty()
                     && !other.docker()

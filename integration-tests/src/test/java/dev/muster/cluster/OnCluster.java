@@ -40,6 +40,9 @@ public @interface OnCluster {
     /** Whether the hosts also form a real Docker Swarm: see {@code cluster.sh up --docker}. They are not handed on. */
     boolean docker() default false;
 
+    /** Whether each host has only 1 GB and half a core. */
+    boolean small() default false;
+
     /** Whether there are images: without them a cluster is up sooner, but runs no containers. */
     boolean images() default true;
 

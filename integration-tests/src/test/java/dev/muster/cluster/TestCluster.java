@@ -49,6 +49,9 @@ public final class TestCluster implements AutoCloseable {
         if (shape.docker()) {
             options.add("--docker");
         }
+        if (shape.small()) {
+            options.add("--small");
+        }
         if (!shape.images()) {
             options.add("--no-images");
         }
@@ -69,8 +72,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a swarm of managers and workers, and returns when every node is ready. */
-    public static TestCluster swarm(int managers, int workers, String daemonOptions) {
-        return start(daemonOptions, "--managers", "" + managers, "--workers", "" + workers);
+    public static TestCluster swarm(int managers, int workers, String daemonOptions, String... options) {
+        var shape = Stream.of("--managers", "" + managers, "--workers", "" + workers);
+        return start(daemonOptions, Stream.concat(shape, Stream.of(options)).toArray(String[]::new));
     }
 
     private static TestCluster start(String daemons, String... options) {

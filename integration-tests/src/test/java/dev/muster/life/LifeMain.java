@@ -1,9 +1,10 @@
 package dev.muster.life;
 
 import dev.muster.cluster.TestCluster;
+import java.util.List;
 import java.util.Locale;
 
-/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS [ledger]}. Exits with 1 if a promise is broken. */
+/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS [--ledger] [--small]}. Exits with 1 if a promise is broken. */
 public final class LifeMain {
     private LifeMain() {}
 
@@ -11,7 +12,10 @@ public final class LifeMain {
         long seed = Long.parseLong(args[0]);
         int events = Integer.parseInt(args[1]);
         long start = System.nanoTime();
-        var cluster = TestCluster.swarm(Model.MANAGERS, 1, Life.DAEMON_OPTIONS);
+        var options = List.of(args).subList(2, args.length);
+        var cluster = options.contains("--small")
+                ? TestCluster.swarm(Model.MANAGERS, 1, Life.DAEMON_OPTIONS, "--small")
+                : TestCluster.swarm(Model.MANAGERS, 1, Life.DAEMON_OPTIONS);
         System.err.println("the cluster is in " + cluster.dir());
         try {
             var life = new Life(
@@ -19,7 +23,7 @@ public final class LifeMain {
                     seed,
                     System::nanoTime,
                     line -> System.err.printf(Locale.ROOT, "[%4.0f s] %s%n", (System.nanoTime() - start) / 1e9, line));
-            if (args.length > 2) {
+            if (options.contains("--ledger")) {
                 life.runLedger(events);
             } else {
                 life.run(events);
@@ -29,8 +33,8 @@ public final class LifeMain {
             broken.printStackTrace(System.out);
             System.out.println("WRONG: " + broken.getMessage());
             System.out.printf(
-                    "to repeat the failed seed: deploy/life.sh%s --events %s --seed %s%n",
-                    args.length > 2 ? " --ledger" : "", events, seed);
+                    "to repeat the failed seed: deploy/life.sh --events %s --seed %s %s%n",
+                    events, seed, String.join(" ", options));
             System.exit(1);
         }
         System.out.println("right: seed " + seed + ", " + events + " events");
