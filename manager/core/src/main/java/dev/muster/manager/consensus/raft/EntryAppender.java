@@ -41,10 +41,10 @@ record EntryAppender(RaftCalls calls, KeyRing keys, Supplier<Optional<String>> l
         if (cause == null) {
             // Committed, but a record before it is not: the same on every manager.
             outcome.failed(new ProposalResult.Refused(
-                    "only part of the change was written to the log, so it was not" + " applied"));
+                    "only part of the change was written to the log, so it was not applied"));
         } else if (entry.appended()) {
-            outcome.failed(
-                    new ProposalResult.Unknown("this manager lost leadership before it was" + " committed: " + cause));
+            var detail = cause instanceof NotLeaderException ? "" : ": " + cause;
+            outcome.failed(new ProposalResult.Unknown("this manager lost leadership before it was committed" + detail));
         } else if (cause instanceof NotLeaderException) {
             outcome.failed(new ProposalResult.NotLeader(leader.get()));
         } else {
