@@ -13,8 +13,6 @@ import java.util.function.Supplier;
 
 /** Polls an operation in the cluster and shows its progress until it ends. Runs on the calling thread. */
 public final class Watch {
-    private static final Duration POLL = Duration.ofMillis(200);
-
     /** Longer than managers need to elect a leader, and longer than a daemon needs to restart. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -64,8 +62,12 @@ public final class Watch {
     /** Returns when the operation ends; throws if it ends in a failure. */
     void until(Supplier<View> source) {
         var screen = new Screen(invocation.console());
+        var pauses = new PollPauses();
+        var nanos = invocation.console().nanos();
         while (true) {
+            long start = nanos.getAsLong();
             Optional<View> view = poll(source);
+            var took = Duration.ofNanos(nanos.getAsLong() - start);
             if (!quiet) {
                 view.ifPresent(shown -> screen.draw(shown.lines()));
             }
@@ -74,7 +76,7 @@ public final class Watch {
                 end(end.get());
                 return;
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            LockSupport.parkNanos(pauses.after(took).toNanos());
         }
     }
 
