@@ -114,11 +114,8 @@ public final class Writer {
             }
             var changeSet = audited(changes, actor, state);
             var outcome = proposer.propose(changeSet);
+            log(changeSet, outcome);
             if (outcome instanceof ProposalResult.Accepted(long version)) {
-                // The leader's term logs automatic acts.
-                if (changeSet.hasAudit() && changeSet.getAudit().getCategory() != AuditEntry.Category.AUTOMATIC) {
-                    AuditLog.write(changeSet.getAudit());
-                }
                 return new Committed<>(result, changeSet, version);
             }
             if (!(outcome instanceof ProposalResult.Rejected rejected)) {
@@ -131,6 +128,19 @@ public final class Writer {
                 throw new WriteFailure(rejected);
             }
             state = states.current();
+        }
+    }
+
+    /** The leader's term logs automatic acts. */
+    private static void log(ChangeSet changeSet, ProposalResult outcome) {
+        var entry = changeSet.getAudit();
+        if (!changeSet.hasAudit() || entry.getCategory() == AuditEntry.Category.AUTOMATIC) {
+            return;
+        }
+        if (outcome.accepted()) {
+            AuditLog.write(entry);
+        } else if (outcome instanceof ProposalResult.Unknown) {
+            AuditLog.write(entry.toBuilder().setResult("not known").build());
         }
     }
 
