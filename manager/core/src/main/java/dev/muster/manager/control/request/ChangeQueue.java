@@ -1,42 +1,46 @@
 package dev.muster.manager.control.request;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/**
- * Lets only a few requests compute their changes at a time, in the order of their arrival. Otherwise reads and the reports
- * of nodes would wait for a processor behind all of them. A request that waits for the log or a registry takes no place.
- * Any thread.
- */
+/** Lets only a few requests do a step of their changes at a time, in the order of their arrival. Any thread. */
 final class ChangeQueue {
-    /** A small manager works these off before clients give up. */
-    static final int MAX_WAITING = 1000;
+    private static final int MAX_WAITING = 1000;
 
-    private static final ScopedValue<ChangeQueue> ADMITTED = ScopedValue.newInstance();
+    /** Clients still wait after this time, so they learn that their change was not made. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
+    private final ScopedValue<ChangeQueue> admitted = ScopedValue.newInstance();
     private final Semaphore places;
     private final int limit;
+    private final Duration maxWait;
     private final AtomicInteger requests = new AtomicInteger();
 
-    ChangeQueue(int places, int maxWaiting) {
-        this.places = new Semaphore(places, true);
-        this.limit = places + maxWaiting;
+    ChangeQueue(int places) {
+        this(places, MAX_WAITING, MAX_WAIT);
     }
 
-    /** Runs work that does not block, when its turn has come. Throws {@link ControlFailure} if the queue is full. */
+    ChangeQueue(int places, int maxWaiting, Duration maxWait) {
+        this.places = new Semaphore(places, true);
+        this.limit = places + maxWaiting;
+        this.maxWait = maxWait;
+    }
+
+    /** Runs the work when its turn has come. Throws {@link ControlFailure} if the queue is full, or the turn comes too late. */
     <T> T run(Supplier<T> work) {
-        if (ADMITTED.isBound()) {
+        if (admitted.isBound()) {
             return work.get();
         }
         try {
-            if (requests.incrementAndGet() > limit) {
-                throw ControlFailure.unavailable(
-                        "this manager is overloaded, because too many changes are waiting: try again in a moment");
+            if (requests.incrementAndGet() > limit || !places.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw ControlFailure.unavailable("this manager is overloaded, because too many changes are waiting:"
+                        + " try again in a moment, or use another manager");
             }
-            places.acquire();
             try {
-                return ScopedValue.where(ADMITTED, this).call(work::get);
+                return ScopedValue.where(admitted, this).call(work::get);
             } finally {
                 places.release();
             }

@@ -21,10 +21,19 @@ import java.util.function.Supplier;
 
 /** Reads and changes the state on behalf of a user. Every failure becomes a {@link ControlFailure}. Any thread. */
 public final class Transactions {
+    /** Enough to share log entries. Any more would only make reads wait behind their calls to the leader. */
+    static final int MAX_UNDER_WAY = 32;
+
     private final Writer writer;
     private final ClusterStates states;
     private final Signatures signatures;
-    private final ChangeQueue queue;
+
+    /** A change has a place here from its read until its commit, but not while it waits for a registry. */
+    private final ChangeQueue underWay;
+
+    /** It has a place here while it computes. Otherwise reads and the reports of nodes would wait for a processor. */
+    private final ChangeQueue computing;
+
     private final Supplier<ChangeReport> report;
 
     public Transactions(Proposer proposer, ClusterStates states, Signatures signatures, InstantSource clock) {
@@ -32,7 +41,8 @@ public final class Transactions {
                 new Writer(proposer, states, clock),
                 states,
                 signatures,
-                new ChangeQueue(Runtime.getRuntime().availableProcessors(), ChangeQueue.MAX_WAITING),
+                new ChangeQueue(MAX_UNDER_WAY),
+                new ChangeQueue(Runtime.getRuntime().availableProcessors()),
                 () -> new ChangeReport(false));
     }
 
@@ -40,18 +50,20 @@ public final class Transactions {
             Writer writer,
             ClusterStates states,
             Signatures signatures,
-            ChangeQueue queue,
+            ChangeQueue underWay,
+            ChangeQueue computing,
             Supplier<ChangeReport> report) {
         this.writer = writer;
         this.states = states;
         this.signatures = signatures;
-        this.queue = queue;
+        this.underWay = underWay;
+        this.computing = computing;
         this.report = report;
     }
 
     /** The same for one request, whose answer has the consequences of its change. Without a report, nobody sees them. */
     public Transactions reportingTo(ChangeReport receiver) {
-        return new Transactions(writer, states, signatures, queue, () -> receiver);
+        return new Transactions(writer, states, signatures, underWay, computing, () -> receiver);
     }
 
     public Signatures signatures() {
@@ -79,7 +91,7 @@ public final class Transactions {
 
     /** Runs the checks that come before a decision. Like it, they wait for their turn and must not block. */
     public <T> T inTurn(Supplier<T> checks) {
-        return queue.run(checks);
+        return underWay.run(() -> computing.run(checks));
     }
 
     /** Commits a decision's change and returns the decision's result. */
@@ -103,12 +115,13 @@ public final class Transactions {
     }
 
     private <T> T checked(Writer.Decision<T> decision, Function<Writer.Decision<T>, T> runner) {
-        Writer.Decision<T> reported = (state, changes) -> queue.run(() -> {
+        Writer.Decision<T> reported = (state, changes) -> computing.run(() -> {
             var result = decision.decide(state, changes);
             report.get().decided(state, changes);
             return result;
         });
-        return failing(() -> new SignatureCheck(signatures).run(reported, runner));
+        return failing(() ->
+                new SignatureCheck(signatures).run(reported, each -> underWay.run(() -> runner.apply(each))));
     }
 
     /** Records an action that changes nothing else. */

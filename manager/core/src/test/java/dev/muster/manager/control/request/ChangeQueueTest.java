@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.rpc.RpcCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class ChangeQueueTest {
-    private final ChangeQueue queue = new ChangeQueue(1, 2);
+    private final ChangeQueue queue = new ChangeQueue(1, 2, Duration.ofMinutes(1));
 
     @Test
     void changesTakeTurnsAndOneBeyondTheLimitIsRefused() throws InterruptedException {
@@ -27,7 +29,7 @@ class ChangeQueueTest {
                         mayEnd.acquireUninterruptibly();
                         return number;
                     })));
-            while (threads.getLast().getState() != Thread.State.WAITING) {
+            while (threads.getLast().getState() != (number == 1 ? Thread.State.WAITING : Thread.State.TIMED_WAITING)) {
                 Thread.onSpinWait();
             }
         }
@@ -45,6 +47,18 @@ class ChangeQueueTest {
         }
         queue.run(() -> begun.add(5));
         assertThat(begun).containsExactly(1, 2, 3, 5);
+    }
+
+    @Test
+    void aChangeWhoseTurnComesTooLateIsNotMade() {
+        var slow = new ChangeQueue(1, 2, Duration.ofMillis(1));
+
+        var late =
+                slow.run(() -> CompletableFuture.supplyAsync(() -> slow.run(() -> "made"), Thread::startVirtualThread)
+                        .exceptionally(Throwable::getMessage)
+                        .join());
+
+        assertThat(late).contains("too many changes are waiting");
     }
 
     @Test
