@@ -10,7 +10,7 @@ public final class SwarmMessages {
                     + " state. Please run this command on a manager node or promote the current node to a manager.";
     public static final String PREPARING =
             "This node is not a swarm manager. Manager is being prepared or has trouble connecting"
-                    + " to the cluster.";
+                    + " to the cluster. If it is starting, try again in a moment, or use another manager.";
     static final String MEMBER_ALREADY =
             "This node is already part of a swarm. Use \"docker swarm leave\" to leave this"
                     + " swarm and join another one.";
