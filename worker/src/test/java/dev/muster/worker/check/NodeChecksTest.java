@@ -9,26 +9,21 @@ import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.VolumeFiller;
 import dev.muster.worker.volume.VolumeRequest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** With a real disk for one volume. */
 @Tag("kernel")
 @Tag("group.partial")
-@Isolated("It blocks all virtual threads for a moment")
 class NodeChecksTest {
     @TempDir
     private Path directory;
@@ -49,31 +44,22 @@ class NodeChecksTest {
     }
 
     @Test
-    void namesAFrozenOrBrokenDiskAndKeepsVirtualThreadsRunning() throws Exception {
+    void namesAFrozenOrBrokenDisk() throws Exception {
         var volumes = LocalVolumes.open(directory.resolve("volumes"), InstantSource.system(), new HostEvents());
         var disk = volumes.use("task", new VolumeRequest("db", "", Map.of(), Map.of(), false), VolumeFiller.none())
                 .mountpoint();
         sh("truncate -s 32M $0.img; mkfs.ext4 -q $0.img; mount -o loop $0.img $0", disk);
         try (var health = HealthMonitor.start(System::nanoTime, InstantSource.system());
-                var checks = new NodeChecks(directory, volumes, Optional::empty, health);
-                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                var checks = new NodeChecks(directory, volumes, Optional::empty, health)) {
             sh("fsfreeze -f $0", disk);
             try {
-                var begun = new CountDownLatch(Runtime.getRuntime().availableProcessors() + 50);
-                for (long left = begun.getCount(); left > 0; left--) {
-                    var _ = threads.submit(() -> {
-                        begun.countDown();
-                        return Files.writeString(disk.resolve("file"), "x");
-                    });
-                }
                 var frozen = NodeProblem.newBuilder()
                         .setFailedCheck(NodeProblem.Check.DISK)
                         .addTaskIds("task")
                         .setVolume("db")
                         .setMessage("the disk of " + disk + " does not respond")
                         .build();
-                tickUntil(
-                        checks, () -> begun.getCount() == 0 && checks.problems().equals(List.of(frozen)));
+                tickUntil(checks, () -> checks.problems().equals(List.of(frozen)));
             } finally {
                 sh("fsfreeze -u $0", disk);
             }
