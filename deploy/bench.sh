@@ -201,6 +201,7 @@ start)
 net | routes | releases) shape=(--managers 1 --workers 2) ;;
 soak)
     [ $((deploys % 40)) -eq 0 ] || die "--deploys must be a multiple of 40: each half deploys 20 stacks in turns"
+    if ((deploys > 0 && deploys < 1000)); then die "--deploys must be at least 1000: the first half must fill the history of events"; fi
     shape=(--managers 3 --workers 0)
     export MUSTERD_JAVA_OPTS="-XX:+PrintClassHistogram ${MUSTERD_JAVA_OPTS:-}"
     ;;

@@ -44,19 +44,30 @@ soak_services() {
 histograms() { grep -c '^Total ' "$dir/node-$1/log" || true; }
 has_more_histograms() { [ "$(histograms "$1")" -gt "$2" ]; }
 
-# daemon_size NODE: its live objects in KiB, its threads and its descriptors.
+# daemon_size NODE: lines of NAME COUNT, for the bytes of each class's live objects, its threads and its descriptors.
 daemon_size() {
     local pid before
     pid=$(fleet_process "$1" MusterdMain) before=$(histograms "$1")
     kill -QUIT "$pid"
     wait_until 30 has_more_histograms "$1" "$before" || die "the cluster must be started with MUSTERD_JAVA_OPTS=-XX:+PrintClassHistogram"
-    printf '%d %d %d\n' "$(awk '/^Total / { kib = $3 / 1024 } END { printf "%d", kib }' "$dir/node-$1/log")" \
-        "$(find "/proc/$pid/task" -mindepth 1 -maxdepth 1 | wc -l)" "$(find "/proc/$pid/fd" -mindepth 1 | wc -l)"
+    awk '/^ num / { delete bytes } /^ *[0-9]+: / { bytes[$4] = $3 } END { for (class in bytes) print class, bytes[class] }' "$dir/node-$1/log"
+    printf 'threads %d\n' "$(find "/proc/$pid/task" -mindepth 1 -maxdepth 1 | wc -l)"
+    printf 'descriptors %d\n' "$(find "/proc/$pid/fd" -mindepth 1 | wc -l)"
 }
 
-# The first half fills the histories and caches, which have bounds. The second must add next to nothing.
+# size_of FILE heap|objects|threads|descriptors. Raft's cache of its log swings by 12 MB, so "objects" leaves out Ratis and
+# byte arrays, and also the collector's fillers. Arrays that leak need objects that hold them.
+size_of() {
+    awk -v what="$2" '$1 == "threads" || $1 == "descriptors" { size[$1] = $2; next }
+        { size["heap"] += $2 / 1024 } $1 !~ /^\[B$|ratis|Filler/ { size["objects"] += $2 / 1024 } END { printf "%d", size[what] }' "$1"
+}
+
+# The first half fills the histories and caches, which have bounds.
 soak_deploys() {
-    local half i k before after grown=() names=(heap threads descriptors) units=(KiB threads descriptors)
+    local half i what before after grown=()
+    # The audit log takes up to 1 KiB for a deploy, until it has its 5,000 entries. Pools and connections vary a little.
+    local -A limit=([heap]=$((16384 + deploys)) [objects]=$((deploys / 2)) [threads]=10 [descriptors]=20)
+    local -A unit=([heap]=KiB [objects]=KiB [threads]=threads [descriptors]=descriptors)
     for half in 0 1; do
         step "deploys from $((half * deploys / 2))"
         "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
@@ -66,15 +77,16 @@ soak_deploys() {
         for i in 1 2 3; do daemon_size "$i" >"$dir/size.$i.$half"; done
     done
     for i in 1 2 3; do
-        read -ra before <"$dir/size.$i.0"
-        read -ra after <"$dir/size.$i.1"
-        rm "$dir/size.$i".[01]
-        for k in 0 1 2; do
-            figure "soak.node-$i.${names[k]}" "${after[k]}" "${units[k]}" "after $deploys deploys; ${before[k]} after half of them"
-            if [ "${after[k]}" -gt $((before[k] * 6 / 5)) ]; then grown+=("${names[k]} on node-$i"); fi
+        for what in heap objects threads descriptors; do
+            before=$(size_of "$dir/size.$i.0" "$what") after=$(size_of "$dir/size.$i.1" "$what")
+            figure "soak.node-$i.$what" "$after" "${unit[$what]}" "after $deploys deploys; $before after half of them"
+            if [ $((after - before)) -gt "${limit[$what]}" ]; then grown+=("$what on node-$i"); fi
         done
+        say "the classes that have grown most on node-$i, in bytes:"
+        awk 'NR == FNR { before[$1] = $2; next } { print $2 - before[$1], $1 }' "$dir/size.$i".[01] | sort -rn | sed -n 1,12p >&2
+        rm "$dir/size.$i".[01]
     done
-    [ ${#grown[@]} -eq 0 ] || die "these have grown by more than a fifth: ${grown[*]}"
+    [ ${#grown[@]} -eq 0 ] || die "these keep growing: ${grown[*]}"
 }
 
 bench_soak() {
