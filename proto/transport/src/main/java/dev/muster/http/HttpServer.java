@@ -1,6 +1,7 @@
 package dev.muster.http;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.ThreadPriority;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -60,6 +61,14 @@ public final class HttpServer implements AutoCloseable {
 
     public HttpServer(Handler root) {
         this.protocol = new HttpProtocol(root, handlers);
+    }
+
+    /**
+     * Prefers the thread that accepts connections. Otherwise a busy host leaves them in the kernel's backlog, where no limit
+     * refuses a change and no read passes it. Only for listeners that strangers cannot reach.
+     */
+    public void raisePriority() {
+        events.execute(ThreadPriority::raise);
     }
 
     /** Listens on a unix socket that only its owner may use. */

@@ -99,6 +99,7 @@ public final class LocalApi implements AutoCloseable {
         UploadedBackup.forget(host.options().dataDir);
         Path socket = host.options().socketPath();
         SocketMounts.renew(host.worker().containers(), socket);
+        http.raisePriority();
         ready.complete(new VersionNegotiation(routes, host.build().version()));
         LOG.log(
                 System.Logger.Level.INFO,
