@@ -3,11 +3,13 @@ package dev.muster.manager.control.request;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Lets only a few requests do a step of their changes at a time, in the order of their arrival. Any thread. */
 final class ChangeQueue {
+    private static final System.Logger LOG = System.getLogger(ChangeQueue.class.getName());
     private static final int MAX_WAITING = 1000;
 
     /** Clients still wait after this time, so they learn that their change was not made. */
@@ -18,6 +20,9 @@ final class ChangeQueue {
     private final int limit;
     private final Duration maxWait;
     private final AtomicInteger requests = new AtomicInteger();
+
+    /** Whether a change was refused since the queue was last empty. */
+    private final AtomicBoolean overloaded = new AtomicBoolean();
 
     ChangeQueue(int places) {
         this(places, MAX_WAITING, MAX_WAIT);
@@ -36,6 +41,9 @@ final class ChangeQueue {
         }
         try {
             if (requests.incrementAndGet() > limit || !places.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+                if (!overloaded.getAndSet(true)) {
+                    LOG.log(System.Logger.Level.WARNING, "too many changes are waiting: this manager refuses some");
+                }
                 throw ControlFailure.unavailable("this manager is overloaded, because too many changes are waiting:"
                         + " try again in a moment, or use another manager");
             }
@@ -48,7 +56,9 @@ final class ChangeQueue {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("the request was interrupted");
         } finally {
-            requests.decrementAndGet();
+            if (requests.decrementAndGet() == 0) {
+                overloaded.set(false);
+            }
         }
     }
 }
