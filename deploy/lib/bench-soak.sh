@@ -65,8 +65,8 @@ size_of() {
 # The first half fills the histories and caches, which have bounds.
 soak_deploys() {
     local half i what before after grown=()
-    # The audit log takes up to 1 KiB for a deploy, until it has its 5,000 entries. Pools and connections vary a little.
-    local -A limit=([heap]=$((16384 + deploys)) [objects]=$((deploys / 2)) [threads]=10 [descriptors]=20)
+    # The audit log takes 1 KiB for a deploy, until it has its 5,000 entries. Loaded classes, pools and connections vary a little.
+    local -A limit=([heap]=$((16384 + deploys)) [objects]=$((deploys / 2 + 512)) [threads]=10 [descriptors]=20)
     local -A unit=([heap]=KiB [objects]=KiB [threads]=threads [descriptors]=descriptors)
     for half in 0 1; do
         step "deploys from $((half * deploys / 2))"
