@@ -12,7 +12,7 @@ final class ChangeQueue {
     private static final System.Logger LOG = System.getLogger(ChangeQueue.class.getName());
     private static final int MAX_WAITING = 1000;
 
-    /** Clients still wait after this time, so they learn that their change was not made. */
+    /** Shorter than the usual timeouts of clients, so that they learn that their change was not made. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final ScopedValue<ChangeQueue> admitted = ScopedValue.newInstance();

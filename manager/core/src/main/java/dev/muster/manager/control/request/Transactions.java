@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Reads and changes the state on behalf of a user. Every failure becomes a {@link ControlFailure}. Any thread. */
 public final class Transactions {
-    /** Enough to share log entries. Any more would only make reads wait behind their calls to the leader. */
+    /** Enough for changes to share log entries. With more, reads would wait longer for the leader. */
     static final int MAX_UNDER_WAY = 32;
 
     private final Writer writer;
