@@ -18,7 +18,7 @@ final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
     static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
-    /** After this time, a node counts as silent even if the leader is busy. 4,500 nodes need five minutes to return. */
+    /** After this time, a node counts as silent even if the leader is busy. 4,500 nodes need about as long to return. */
     private static final Duration MAX_POSTPONEMENT = Duration.ofMinutes(10);
 
     private final Map<String, Deadline> deadlines = new HashMap<>();
