@@ -1,4 +1,4 @@
-@import dev.muster.api.KeptRuns
+@import dev.muster.api.service.KeptRuns
 @import dev.muster.manager.dashboard.view.service.RunRow
 @import dev.muster.manager.text.Words
 @import java.util.List

@@ -1,4 +1,4 @@
-@import dev.muster.api.LetterCase
+@import dev.muster.api.text.LetterCase
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.service.ServiceHead
 @import dev.muster.manager.dashboard.view.service.ServiceMenu

@@ -1,5 +1,5 @@
 @import dev.muster.api.DeployRecord
-@import dev.muster.api.FollowCalls
+@import dev.muster.api.call.FollowCalls
 @import dev.muster.manager.dashboard.view.deploy.PlanView
 @import java.util.List
 @import java.util.Map

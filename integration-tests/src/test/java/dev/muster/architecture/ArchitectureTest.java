@@ -356,7 +356,7 @@ class ArchitectureTest {
     void onlyOneClassReadsTheCountsOfASpec() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.muster.api")
+                .resideOutsideOfPackages("dev.muster.api", "dev.muster.api.service")
                 .should()
                 .callMethod(ReplicatedMode.class, "getReplicas")
                 .orShould()

@@ -1,6 +1,6 @@
 package dev.muster.architecture;
 
-import dev.muster.api.NodeCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.docker.cluster.ClusterRoutes;
 import dev.muster.docker.cluster.DockerMembership;
 import dev.muster.docker.cluster.EventRoutes;

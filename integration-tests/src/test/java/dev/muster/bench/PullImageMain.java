@@ -1,6 +1,6 @@
 package dev.muster.bench;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarWriter;

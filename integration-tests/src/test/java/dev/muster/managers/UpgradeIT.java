@@ -2,9 +2,9 @@ package dev.muster.managers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
-import dev.muster.api.NetworkFeatures;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.cluster.ConfigWriter;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;

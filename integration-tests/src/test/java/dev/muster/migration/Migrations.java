@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ListMigrationsRequest;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
-import dev.muster.api.MigrationCalls;
+import dev.muster.api.call.MigrationCalls;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.TestCluster;
 import dev.muster.cluster.UnixHttp;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.LocalAttachments;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.InLab;

@@ -2,7 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.NetworkFeatures;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;

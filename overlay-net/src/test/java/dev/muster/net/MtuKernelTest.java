@@ -3,8 +3,8 @@ package dev.muster.net;
 import static dev.muster.net.config.OverlayConfig.Permission.IPV6_PORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.NetworkMtu;
 import dev.muster.api.NodeProblem;
+import dev.muster.api.network.NetworkMtu;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;

@@ -2,7 +2,7 @@ package dev.muster.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.stack.convert.Builds;
 import dev.muster.stack.convert.ImageBuild;
 import java.util.Map;

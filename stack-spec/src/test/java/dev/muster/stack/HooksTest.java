@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Durations;
 import dev.muster.api.HookSpec;
-import dev.muster.api.Hooks;
+import dev.muster.api.service.Hooks;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

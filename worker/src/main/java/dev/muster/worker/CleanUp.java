@@ -1,10 +1,10 @@
 package dev.muster.worker;
 
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.Timestamps;
+import dev.muster.api.node.NodeItems;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.container.ContainerFailure;

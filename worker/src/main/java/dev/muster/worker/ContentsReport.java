@@ -1,11 +1,11 @@
 package dev.muster.worker;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.Timestamps;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.node.NodeItems;
+import dev.muster.api.text.LetterCase;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.container.Containers;

@@ -2,9 +2,9 @@ package dev.muster.worker;
 
 import dev.muster.api.HostListener;
 import dev.muster.api.NodeDescription;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.network.PortAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

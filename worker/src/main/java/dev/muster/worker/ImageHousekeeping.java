@@ -1,8 +1,8 @@
 package dev.muster.worker;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.local.ContainerdImages;

@@ -2,14 +2,14 @@ package dev.muster.worker;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostReport;
-import dev.muster.api.LogSettings;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Platform;
 import dev.muster.api.Plugin;
 import dev.muster.api.Resources;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.log.LogSettings;
+import dev.muster.api.service.TaskStates;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.task.AssignedTask;

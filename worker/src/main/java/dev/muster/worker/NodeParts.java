@@ -1,10 +1,10 @@
 package dev.muster.worker;
 
-import dev.muster.api.Architectures;
 import dev.muster.api.ProgramVersion;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
+import dev.muster.api.image.Architectures;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.BootToken;
 import dev.muster.host.SearchPath;

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Durations;
 import dev.muster.api.Generation;
 import dev.muster.api.GuardReport;
@@ -22,6 +21,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Witness;
 import dev.muster.api.WitnessList;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.FakeManager;

@@ -2,11 +2,11 @@ package dev.muster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.Architectures;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
-import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.worker.image.TestImage;

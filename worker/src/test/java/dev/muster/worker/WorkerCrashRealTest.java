@@ -10,7 +10,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.NodeRole;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.mount.MountTable;

@@ -3,10 +3,10 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.AddressCalls;
 import dev.muster.api.AddressSpec;
 import dev.muster.api.CreateAddressResponse;
 import dev.muster.api.ListAddressesResponse;
+import dev.muster.api.call.AddressCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListAuditResponse;
+import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.SetBackupTargetRequest;
 import dev.muster.api.SetBackupTargetResponse;
-import dev.muster.api.StorageCalls;
+import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateClientResponse;
 import dev.muster.api.ListClientsResponse;
 import dev.muster.api.RemoveClientResponse;
+import dev.muster.api.call.ControlCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.ListStorageResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.call.StorageCalls;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

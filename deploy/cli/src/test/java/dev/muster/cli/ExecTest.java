@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.call.ControlCalls;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

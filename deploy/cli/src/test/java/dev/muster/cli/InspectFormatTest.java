@@ -2,8 +2,8 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeResponse;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.console.Console.Terminal;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetConfigResponse;
 import dev.muster.api.GetSecretResponse;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateSecretResponse;
+import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -3,11 +3,11 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.RemoveRegistryLoginResponse;
 import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.api.SetRegistryLoginResponse;
+import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package dev.muster.cli;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -3,13 +3,13 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.PromoteServiceRequest;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ReleaseCalls;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

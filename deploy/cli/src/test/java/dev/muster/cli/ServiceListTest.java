@@ -3,10 +3,10 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,14 +2,14 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ReleaseCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.GetTaskRequest;
@@ -13,6 +12,7 @@ import dev.muster.api.ListTasksResponse;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.console.Console;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -4,15 +4,15 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.GetTaskResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

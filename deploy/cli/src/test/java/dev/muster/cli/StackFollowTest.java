@@ -3,11 +3,11 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackResponse;
 import dev.muster.api.ListFollowedStacksResponse;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.FollowCalls;
 import dev.muster.cli.console.Console.Terminal;
 import java.nio.file.Path;
 import java.util.List;

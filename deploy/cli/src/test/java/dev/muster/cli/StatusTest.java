@@ -3,15 +3,15 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetBackupStatusResponse;
 import dev.muster.api.GetHealthResponse;
-import dev.muster.api.HealthCalls;
 import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
-import dev.muster.api.StorageCalls;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.HealthCalls;
+import dev.muster.api.call.ReleaseCalls;
+import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.BackupResponse;
 import dev.muster.api.ConfirmBackupResponse;
-import dev.muster.api.NodeCalls;
+import dev.muster.api.call.NodeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.InitResponse;
 import dev.muster.api.ListNodesResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,17 +3,17 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.GetUnlockKeyResponse;
 import dev.muster.api.InitResponse;
 import dev.muster.api.ListNodesResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.UnlockResponse;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

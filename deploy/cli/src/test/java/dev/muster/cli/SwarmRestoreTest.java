@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.BackupHeader;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.api.Sealed;
 import dev.muster.api.TargetSource;
+import dev.muster.api.call.NodeCalls;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,13 +3,13 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.RemoveUserResponse;
 import dev.muster.api.RequireSecondFactorResponse;
 import dev.muster.api.ResetSecondFactorResponse;
 import dev.muster.api.UpdateUserResponse;
+import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.ListStorageResponse;
-import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.UpdateNodeResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package dev.muster.node;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;

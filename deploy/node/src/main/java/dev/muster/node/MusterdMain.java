@@ -1,8 +1,8 @@
 package dev.muster.node;
 
-import dev.muster.api.ShownText;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.AtomicFiles;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.node.api.DashboardSite;

@@ -1,7 +1,6 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNodesRequest;
@@ -11,6 +10,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.IngressLabel;
 import dev.muster.cluster.UnixHttp;
 import dev.muster.pki.TrustRoots;

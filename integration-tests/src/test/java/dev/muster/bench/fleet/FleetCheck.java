@@ -1,12 +1,12 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.api.Assignment;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.muster.net.bridge;
 
 import dev.muster.api.IpamConfig;
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LocalAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;

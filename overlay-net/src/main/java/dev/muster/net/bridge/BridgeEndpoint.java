@@ -1,7 +1,7 @@
 package dev.muster.net.bridge;
 
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LocalAttachment;
+import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;

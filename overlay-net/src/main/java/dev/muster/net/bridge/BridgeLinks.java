@@ -1,7 +1,7 @@
 package dev.muster.net.bridge;
 
-import dev.muster.api.Ipv6Subnet;
-import dev.muster.api.NetworkDriver;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.NetworkDriver;
 import dev.muster.net.link.Addresses;
 import dev.muster.net.link.DerivedIpv6Requests;
 import dev.muster.net.link.Errno;

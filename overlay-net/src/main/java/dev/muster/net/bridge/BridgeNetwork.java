@@ -1,12 +1,12 @@
 package dev.muster.net.bridge;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
-import dev.muster.api.NetworkFeatures;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.NetworkFeatures;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Subnets;

@@ -1,8 +1,8 @@
 package dev.muster.net.bridge;
 
 import dev.muster.api.LocalAttachments;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NodeProblem;
+import dev.muster.api.network.NetworkDriver;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.WrittenTable;

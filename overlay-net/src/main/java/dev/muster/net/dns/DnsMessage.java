@@ -1,6 +1,6 @@
 package dev.muster.net.dns;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
 import java.nio.BufferUnderflowException;

@@ -1,8 +1,8 @@
 package dev.muster.net.dns;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkService;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;

@@ -1,7 +1,7 @@
 package dev.muster.net.host;
 
-import dev.muster.api.NetworkMtu;
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.network.NetworkMtu;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.plan.Destination;

@@ -1,6 +1,6 @@
 package dev.muster.net.host;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.PeerEnd;
 import dev.muster.net.plan.EgressPool;

@@ -1,6 +1,6 @@
 package dev.muster.net.lease;
 
-import dev.muster.api.NetworkFeatures;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.net.host.HostSide;
 import dev.muster.net.link.LeaseNamespace;
 import dev.muster.net.link.NamespacePins;

@@ -1,7 +1,7 @@
 package dev.muster.net.link;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.Destination;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;

@@ -4,7 +4,7 @@ import static dev.muster.net.link.NetlinkRequest.Family.INET6;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 
-import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

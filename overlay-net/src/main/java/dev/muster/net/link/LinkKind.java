@@ -1,6 +1,6 @@
 package dev.muster.net.link;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.Destination;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;

@@ -4,7 +4,7 @@ import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.PeerReport;
-import dev.muster.api.ProbeRing;
+import dev.muster.api.network.ProbeRing;
 import dev.muster.net.link.ArpProbes;
 import dev.muster.net.link.EchoSocket;
 import dev.muster.net.link.KernelException;

@@ -1,6 +1,6 @@
 package dev.muster.net.overlay;
 
-import dev.muster.api.NetworkMtu;
+import dev.muster.api.network.NetworkMtu;
 import dev.muster.net.lb.SegmentSizeTable;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.NetworkTables;

@@ -1,7 +1,7 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Subnet;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

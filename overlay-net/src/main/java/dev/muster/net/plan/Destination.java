@@ -1,6 +1,6 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.network.Ipv6Subnet;
 import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 
 /** An IPv4 address of an interface, and the length of its network's prefix: {@code 10.0.1.5/24}. */
 public record InterfaceAddress(Ipv4 address, int prefixLength) {

@@ -1,7 +1,7 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Ipv6Subnet;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkEndpoint;
-import dev.muster.api.NetworkFeatures;
-import dev.muster.api.NetworkMtu;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.NetworkFeatures;
+import dev.muster.api.network.NetworkMtu;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,8 +3,8 @@ package dev.muster.net.preflight;
 import static dev.muster.net.repair.PreflightFinding.Severity.FATAL;
 import static dev.muster.net.repair.PreflightFinding.Severity.WARNING;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.network.DualStack;
 import dev.muster.host.Distribution;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.dns.HostResolvers;

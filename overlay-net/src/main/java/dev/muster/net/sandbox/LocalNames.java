@@ -1,7 +1,7 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.LetterCase;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.lb.HostTable;

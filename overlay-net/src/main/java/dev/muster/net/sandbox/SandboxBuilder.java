@@ -1,6 +1,6 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;

@@ -1,7 +1,7 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.Ipv6Subnet;
-import dev.muster.api.LetterCase;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.dns.SandboxView;

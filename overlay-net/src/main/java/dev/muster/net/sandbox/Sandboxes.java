@@ -4,9 +4,9 @@ import static dev.muster.net.repair.KernelErrors.attempt;
 import static dev.muster.net.repair.KernelErrors.tolerate;
 
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NodeProblem;
-import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.host.HostSide;
 import dev.muster.net.link.Ipv6Requests;

@@ -1,9 +1,9 @@
 package dev.muster.net.tunnel;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.NetworkMtu;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.network.NetworkMtu;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
 import dev.muster.net.link.NetworkNamespace;

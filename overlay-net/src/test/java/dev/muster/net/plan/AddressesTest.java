@@ -3,7 +3,7 @@ package dev.muster.net.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.muster.net.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,6 @@
 package dev.muster.api;
 
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,5 +1,6 @@
 package dev.muster.api;
 
+import dev.muster.api.text.LetterCase;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

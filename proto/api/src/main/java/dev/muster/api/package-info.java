@@ -4,8 +4,8 @@
  * classes.
  *
  * <p>May depend on protobuf, the JDK and {@code dev.muster.rpc}, with which the calls are declared. Start reading at
- * {@code objects.proto}; then {@link dev.muster.api.TaskStates}, which defines the legal changes of a task's state, and
- * {@link dev.muster.api.Ids} and {@link dev.muster.api.Names}, which define ids and names.
+ * {@code objects.proto}; then {@link dev.muster.api.service.TaskStates}, which defines the legal changes of a task's
+ * state, and {@link dev.muster.api.Ids} and {@link dev.muster.api.Names}, which define ids and names.
  */
 @NullMarked
 package dev.muster.api;

@@ -1,6 +1,6 @@
 package dev.muster.dockerfile;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.muster.dockerfile;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

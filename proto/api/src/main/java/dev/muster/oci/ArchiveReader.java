@@ -1,10 +1,10 @@
 package dev.muster.oci;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.Architectures;
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
-import dev.muster.api.JsonValue;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.JsonValue;
 import dev.muster.host.SizeText;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;

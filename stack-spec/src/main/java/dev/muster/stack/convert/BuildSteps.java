@@ -1,6 +1,6 @@
 package dev.muster.stack.convert;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.convert.ImageBuild.Option;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;

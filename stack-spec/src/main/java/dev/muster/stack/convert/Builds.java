@@ -1,8 +1,8 @@
 package dev.muster.stack.convert;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
-import dev.muster.api.Spelling;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.Spelling;
 import dev.muster.stack.convert.ImageBuild.Option;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;

@@ -1,9 +1,9 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiTopology;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;

@@ -1,7 +1,7 @@
 package dev.muster.stack.convert;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.container.NameRules;
+import dev.muster.api.text.LetterCase;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;
 import java.util.HashMap;

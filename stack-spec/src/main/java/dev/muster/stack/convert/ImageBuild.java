@@ -1,6 +1,6 @@
 package dev.muster.stack.convert;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

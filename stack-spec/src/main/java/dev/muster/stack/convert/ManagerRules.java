@@ -1,11 +1,11 @@
 package dev.muster.stack.convert;
 
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StackSpec;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.check.StackSpecCheck;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.network.PortAddresses;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;

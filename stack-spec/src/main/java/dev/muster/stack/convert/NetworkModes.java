@@ -1,9 +1,9 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.PortConfig;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.LoadContext;
 

@@ -1,15 +1,12 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.Architectures;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.FileTarget;
 import dev.muster.api.HealthConfig;
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Platform;
 import dev.muster.api.RestartPolicy;
@@ -17,6 +14,9 @@ import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.Ulimit;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.LetterCase;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;

@@ -1,8 +1,8 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.Mount;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.TmpfsOptions;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;

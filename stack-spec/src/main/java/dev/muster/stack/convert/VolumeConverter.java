@@ -1,11 +1,11 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.BindOptions;
-import dev.muster.api.ClusterVolumes;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.BindRecursion;

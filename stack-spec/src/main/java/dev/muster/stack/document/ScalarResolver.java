@@ -1,6 +1,6 @@
 package dev.muster.stack.document;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.muster.stack.grammar;
 
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package dev.muster.stack.grammar;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.muster.stack.grammar;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 
 /**
  * A name that containers can resolve in addition to those of their networks: {@code NAME:ADDRESS} or

@@ -1,6 +1,6 @@
 package dev.muster.stack.grammar;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.muster.stack.grammar;
 
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.SyntaxFailure;
 import java.net.InetAddress;
 import java.util.AbstractList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.stack.grammar;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package dev.muster.stack.grammar;
 
 import dev.muster.api.EndpointSpec;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.text.LetterCase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.muster.stack.load;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.container.DeviceNames;
+import dev.muster.api.text.LetterCase;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.muster.stack.load;
 
-import dev.muster.api.Hooks;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.DeviceNames;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.host.DurationText;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;

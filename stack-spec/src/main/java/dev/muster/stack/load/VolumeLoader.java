@@ -1,8 +1,8 @@
 package dev.muster.stack.load;
 
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;

@@ -1,7 +1,7 @@
 package dev.muster.stack.schema;
 
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.schema.Shape.Plain;
 
 /** Parses numbers and booleans that are strings because they are quoted or come from a variable. */

@@ -1,7 +1,7 @@
 package dev.muster.stack.schema;
 
-import dev.muster.api.Spelling;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.Spelling;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.GoDuration;

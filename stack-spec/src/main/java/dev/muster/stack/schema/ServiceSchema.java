@@ -12,7 +12,7 @@ import static dev.muster.stack.schema.Shape.Plain.NUMBER;
 import static dev.muster.stack.schema.Shape.Plain.STRING;
 import static dev.muster.stack.schema.Shape.Plain.STRING_OR_NUMBER;
 
-import dev.muster.api.Hooks;
+import dev.muster.api.service.Hooks;
 import dev.muster.stack.grammar.Vocabulary;
 import dev.muster.stack.schema.Shape.Either;
 import dev.muster.stack.schema.Shape.Keyed;

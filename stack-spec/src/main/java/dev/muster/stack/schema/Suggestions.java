@@ -1,6 +1,6 @@
 package dev.muster.stack.schema;
 
-import dev.muster.api.Spelling;
+import dev.muster.api.text.Spelling;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.schema.Shape.Plain;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.muster.stack.grammar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.muster.worker.agent;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ExecStarted;
-import dev.muster.api.LetterCase;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.text.LetterCase;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.runtime.ContainerRuntime;

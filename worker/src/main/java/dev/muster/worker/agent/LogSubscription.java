@@ -1,6 +1,5 @@
 package dev.muster.worker.agent;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
@@ -9,6 +8,7 @@ import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.log.LogMerge;
 import dev.muster.api.log.LogRuns;
 import dev.muster.worker.lock.StateLock;

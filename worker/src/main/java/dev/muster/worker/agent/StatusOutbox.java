@@ -2,9 +2,9 @@ package dev.muster.worker.agent;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.ArrayList;

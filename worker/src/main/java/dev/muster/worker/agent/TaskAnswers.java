@@ -1,12 +1,12 @@
 package dev.muster.worker.agent;
 
 import com.google.protobuf.Empty;
-import dev.muster.api.ContainerIds;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.api.TaskHealth;
 import dev.muster.api.TaskHealthRequest;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;

@@ -1,6 +1,6 @@
 package dev.muster.worker.backup;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.Program;
 import dev.muster.host.SearchPath;
 import dev.muster.host.Tool;

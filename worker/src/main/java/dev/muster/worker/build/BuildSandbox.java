@@ -1,6 +1,6 @@
 package dev.muster.worker.build;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.host.SearchPath;
 import dev.muster.net.sandbox.Sandbox;
 import dev.muster.net.sandbox.SandboxSpec;

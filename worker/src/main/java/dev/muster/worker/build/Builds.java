@@ -1,6 +1,6 @@
 package dev.muster.worker.build;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import dev.muster.dockerfile.BuildahText;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.host.AtomicFiles;

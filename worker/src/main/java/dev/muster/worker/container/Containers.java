@@ -1,6 +1,5 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.RestartPolicy;
@@ -8,6 +7,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.Signals;
 import dev.muster.worker.container.ContainerFailure.Kind;
 import dev.muster.worker.health.HealthWatch;

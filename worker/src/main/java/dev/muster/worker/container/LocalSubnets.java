@@ -1,14 +1,14 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.net.plan.HostRoutes;
 import dev.muster.rpc.RpcCode;

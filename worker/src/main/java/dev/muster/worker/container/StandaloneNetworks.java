@@ -1,15 +1,15 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.ContainerAttachment;
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.check.AttachmentCheck;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.net.bridge.BridgeAddresses;
 import dev.muster.net.bridge.BridgeNetwork;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.ContainerLimits;
-import dev.muster.api.PortAddresses;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.HealthTests;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.network.PredefinedNetwork;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

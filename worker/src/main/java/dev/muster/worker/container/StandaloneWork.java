@@ -1,9 +1,7 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandaloneContainer;
@@ -11,6 +9,8 @@ import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;

@@ -1,21 +1,21 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.CreateContainerResponse;
-import dev.muster.api.ExposedPorts;
-import dev.muster.api.GeneratedNames;
-import dev.muster.api.LetterCase;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.ContainerLink;
 import dev.muster.api.container.ContainerRules;
+import dev.muster.api.container.ExposedPorts;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.GeneratedNames;
+import dev.muster.api.text.LetterCase;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.task.TaskNames;

@@ -1,12 +1,10 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerLimits;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Task;
@@ -14,7 +12,9 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.runtime.ContainerExit;

@@ -2,12 +2,12 @@ package dev.muster.worker.container;
 
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.check.LocalNetworkCheck;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.TaskStates;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.rpc.RpcCode;

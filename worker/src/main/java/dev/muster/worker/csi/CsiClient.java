@@ -2,11 +2,11 @@ package dev.muster.worker.csi;
 
 import com.google.protobuf.Empty;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiDriver;
 import dev.muster.api.CsiTopology;
 import dev.muster.api.CsiVolume;
 import dev.muster.api.CsiWork;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.csi.v1.Attaching;
 import dev.muster.csi.v1.Capabilities;
 import dev.muster.csi.v1.ControllerGrpc;

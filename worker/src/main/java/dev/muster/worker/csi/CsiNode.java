@@ -1,9 +1,9 @@
 package dev.muster.worker.csi;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiDriver;
 import dev.muster.api.CsiReport;
 import dev.muster.api.CsiWork;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -1,6 +1,6 @@
 package dev.muster.worker.event;
 
-import dev.muster.api.HostEvent;
+import dev.muster.api.node.HostEvent;
 import java.util.Map;
 import java.util.function.Consumer;
 

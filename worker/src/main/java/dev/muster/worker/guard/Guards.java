@@ -2,9 +2,9 @@ package dev.muster.worker.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Task;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.process.PidFile;
 import dev.muster.worker.runtime.RuntimeFailure;

@@ -1,8 +1,8 @@
 package dev.muster.worker.health;
 
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.muster.worker.health;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.time.Instant;
 
 /**

@@ -1,7 +1,7 @@
 package dev.muster.worker.image;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.util.Map;
 import java.util.Optional;

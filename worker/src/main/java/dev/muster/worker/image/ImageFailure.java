@@ -1,7 +1,7 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.Reason.Code;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.RegistryNames;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

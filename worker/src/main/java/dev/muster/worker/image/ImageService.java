@@ -1,6 +1,6 @@
 package dev.muster.worker.image;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.runtime.ImageHandle;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.muster.worker.image;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.runtime.ImageHandle;
 import java.util.List;
 import java.util.Map;

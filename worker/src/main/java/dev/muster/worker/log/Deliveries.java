@@ -1,6 +1,6 @@
 package dev.muster.worker.log;
 
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import dev.muster.worker.log.ship.LogDialer;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

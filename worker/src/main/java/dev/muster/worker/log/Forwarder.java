@@ -1,6 +1,6 @@
 package dev.muster.worker.log;
 
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import dev.muster.host.Backoff;
 import dev.muster.worker.log.ship.LogConnection;
 import dev.muster.worker.log.ship.LogDialer;

@@ -1,8 +1,8 @@
 package dev.muster.worker.log;
 
 import dev.muster.api.Driver;
-import dev.muster.api.LogSettings;
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogSettings;
+import dev.muster.api.log.LogTarget;
 import dev.muster.worker.log.ship.LogOrigin;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Timestamp;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.text.LetterCase;
 import java.time.Instant;
 import java.util.Set;
 

@@ -2,12 +2,12 @@ package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.NestedMounts;
 import dev.muster.api.SwarmOrder;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.SwarmReport;
 import dev.muster.api.Task;
 import dev.muster.api.container.SwarmMarks;
+import dev.muster.api.volume.NestedMounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.muster.worker.route;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.ProxySettings;
 import dev.muster.api.Route;
 import dev.muster.api.VirtualHost;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

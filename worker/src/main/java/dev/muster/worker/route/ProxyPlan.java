@@ -2,8 +2,8 @@ package dev.muster.worker.route;
 
 import dev.muster.api.Ids;
 import dev.muster.api.Route;
-import dev.muster.api.RouteSyntax;
 import dev.muster.api.VirtualHost;
+import dev.muster.api.network.RouteSyntax;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

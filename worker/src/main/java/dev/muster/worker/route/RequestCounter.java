@@ -1,9 +1,9 @@
 package dev.muster.worker.route;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
-import dev.muster.api.LatencyHistogram;
 import dev.muster.api.RouteTraffic;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.LatencyHistogram;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.muster.worker.route;
 
 import dev.muster.api.ProxySettings;
 import dev.muster.api.Route;
-import dev.muster.api.RouteSyntax;
 import dev.muster.api.VirtualHost;
+import dev.muster.api.network.RouteSyntax;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Optional;

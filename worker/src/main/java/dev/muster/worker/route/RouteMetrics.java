@@ -1,10 +1,10 @@
 package dev.muster.worker.route;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Latencies;
-import dev.muster.api.LatencyHistogram;
 import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.LatencyHistogram;
 import dev.muster.metrics.Families;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

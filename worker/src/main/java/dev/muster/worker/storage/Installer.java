@@ -1,12 +1,12 @@
 package dev.muster.worker.storage;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.RetireWork;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.WorkVolume;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.ProgramFailure;
 import dev.muster.worker.lock.StateLock;

@@ -1,6 +1,6 @@
 package dev.muster.worker.storage;
 
-import dev.muster.api.StorageOperations;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.ProgramFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;

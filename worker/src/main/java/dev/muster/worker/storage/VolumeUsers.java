@@ -1,8 +1,8 @@
 package dev.muster.worker.storage;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.ContainerSummary;

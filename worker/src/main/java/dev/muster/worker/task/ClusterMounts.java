@@ -1,10 +1,10 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.label.CsiLabel;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.runtime.ContainerMount;
 import java.util.ArrayList;

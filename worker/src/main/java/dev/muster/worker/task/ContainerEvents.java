@@ -1,12 +1,12 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.text.LetterCase;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.runtime.ContainerExit;

@@ -1,6 +1,6 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.RuntimeFailure;

@@ -1,7 +1,7 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.health.Prober;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;

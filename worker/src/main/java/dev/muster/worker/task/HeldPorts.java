@@ -2,8 +2,8 @@ package dev.muster.worker.task;
 
 import dev.muster.api.PortConfig;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.task.TaskSituation.Container;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.KernelSettings;
-import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.api.container.SharedNamespaces;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerSummary;

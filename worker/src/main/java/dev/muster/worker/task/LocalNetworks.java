@@ -1,18 +1,18 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Ipam;
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LocalAttachments;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Subnet;
 import dev.muster.api.check.LocalNetworkCheck;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.ContainerLink;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.network.Subnet;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.math.BigInteger;

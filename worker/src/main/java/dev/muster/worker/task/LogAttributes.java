@@ -1,12 +1,12 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
-import dev.muster.api.KeySelection;
-import dev.muster.api.LogSettings;
 import dev.muster.api.Task;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.log.KeySelection;
+import dev.muster.api.log.LogSettings;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
 import dev.muster.worker.log.ship.LogOrigin;

@@ -2,7 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

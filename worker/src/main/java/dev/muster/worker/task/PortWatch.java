@@ -5,7 +5,7 @@ import dev.muster.api.Listening;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.health.HealthCheck;
 import java.time.Duration;
 import java.util.List;

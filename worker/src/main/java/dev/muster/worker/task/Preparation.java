@@ -1,16 +1,16 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Ids;
-import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.DurationText;
 import dev.muster.net.sandbox.Sandbox;
 import dev.muster.worker.health.HealthCheck;

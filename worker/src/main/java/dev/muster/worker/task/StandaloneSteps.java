@@ -1,11 +1,11 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.KernelSettings;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.net.sandbox.Sandbox;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.runtime.ImageHandle;

@@ -2,10 +2,10 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
-import dev.muster.api.ImageReference;
 import dev.muster.api.KernelSettings;
 import dev.muster.api.StandbyCheck;
 import dev.muster.api.Task;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.runtime.ImageHandle;

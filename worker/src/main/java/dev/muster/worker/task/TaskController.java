@@ -1,16 +1,16 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;

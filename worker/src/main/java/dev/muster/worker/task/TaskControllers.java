@@ -1,12 +1,12 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.image.ClusterImages;

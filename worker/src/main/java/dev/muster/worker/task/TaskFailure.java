@@ -2,9 +2,9 @@ package dev.muster.worker.task;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.text.LetterCase;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.csi.CsiFailure;
 import dev.muster.worker.image.ImageFailure;

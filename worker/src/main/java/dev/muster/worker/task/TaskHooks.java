@@ -1,14 +1,14 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Explained;
 import dev.muster.api.HookProgress;
 import dev.muster.api.HookSpec;
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.service.Hooks;
 import dev.muster.host.DurationText;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.runtime.ContainerExit;

@@ -8,7 +8,7 @@ import static dev.muster.api.TaskState.TASK_SHUTDOWN;
 import static dev.muster.api.TaskState.TASK_STARTING;
 
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.task.TaskSituation.Container;
 import dev.muster.worker.task.TaskSituation.HookPhase;

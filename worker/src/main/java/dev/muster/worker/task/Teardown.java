@@ -1,11 +1,11 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.Signals;
 import dev.muster.host.DurationText;
 import dev.muster.worker.runtime.ContainerExit;

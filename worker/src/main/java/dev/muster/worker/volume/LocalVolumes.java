@@ -1,6 +1,6 @@
 package dev.muster.worker.volume;
 
-import dev.muster.api.DataCheck;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.FileTrees;
 import dev.muster.worker.event.HostEvents;

@@ -2,11 +2,11 @@ package dev.muster.worker.volume;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.ReportedVolume.Content;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

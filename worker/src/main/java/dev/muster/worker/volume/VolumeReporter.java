@@ -1,12 +1,12 @@
 package dev.muster.worker.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.VolumeReport.Tombstone;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.usage.LowDisks;
 import java.io.IOException;

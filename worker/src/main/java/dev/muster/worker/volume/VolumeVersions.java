@@ -2,8 +2,8 @@ package dev.muster.worker.volume;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,6 @@ import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Driver;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
@@ -22,6 +21,7 @@ import dev.muster.api.LogStream;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.task.TaskLab;
 import java.nio.file.Path;
 import java.time.Instant;

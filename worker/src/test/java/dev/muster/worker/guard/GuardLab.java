@@ -1,11 +1,11 @@
 package dev.muster.worker.guard;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Task;
 import dev.muster.api.TaskLease;
 import dev.muster.api.Witness;
 import dev.muster.api.WitnessList;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.host.Program;
 import dev.muster.worker.runtime.containerd.CgroupFiles;
 import dev.muster.worker.runtime.containerd.GuardedCgroup;

@@ -3,8 +3,8 @@ package dev.muster.worker.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.util.ArrayList;
 import java.util.List;

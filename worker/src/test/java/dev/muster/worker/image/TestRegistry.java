@@ -1,6 +1,6 @@
 package dev.muster.worker.image;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Ids;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Mount;
 import dev.muster.api.PrepareWork;
 import dev.muster.api.StandbyCheck;
 import dev.muster.api.StandbyWork;
 import dev.muster.api.TaskState;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.Backoff;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.runtime.ImageHandle;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeRole;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.TaskState;
 import dev.muster.api.WorkVolume;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.host.TestPorts;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.container.Containers;

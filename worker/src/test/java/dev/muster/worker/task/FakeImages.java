@@ -1,6 +1,6 @@
 package dev.muster.worker.task;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;

@@ -5,7 +5,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
-import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.SandboxNetwork;
 import dev.muster.net.plan.HostRoutes;

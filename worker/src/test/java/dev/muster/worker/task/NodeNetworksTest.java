@@ -8,9 +8,9 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.runtime.ContainerMount;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.muster.worker.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.TaskState;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.runtime.ContainerMount;
 import java.io.IOException;

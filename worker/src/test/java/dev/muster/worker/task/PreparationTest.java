@@ -15,7 +15,6 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Config;
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.FileTarget;
@@ -26,6 +25,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PullOptions;
 import dev.muster.api.Secret;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerNetwork;

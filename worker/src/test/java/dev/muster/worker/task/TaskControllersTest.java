@@ -17,13 +17,13 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Durations;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.Mount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RuntimeFailure;

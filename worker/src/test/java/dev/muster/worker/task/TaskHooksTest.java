@@ -2,12 +2,12 @@ package dev.muster.worker.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.HookSpec;
 import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.container.ContainerIds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.muster.worker.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.worker.health.HealthState.Phase;
 import dev.muster.worker.task.TaskSituation.Container;
 import dev.muster.worker.task.TaskSituation.HookPhase;

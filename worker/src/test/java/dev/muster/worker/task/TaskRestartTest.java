@@ -12,7 +12,7 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

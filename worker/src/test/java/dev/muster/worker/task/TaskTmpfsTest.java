@@ -11,9 +11,9 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.runtime.ContainerMount;

@@ -2,8 +2,8 @@ package dev.muster.worker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.host.Program;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.muster.cli.auth;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.RemoveRegistryLoginRequest;
 import dev.muster.api.SetRegistryLoginRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;

@@ -1,7 +1,7 @@
 package dev.muster.cli.auth;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.settings.ClientSettings;

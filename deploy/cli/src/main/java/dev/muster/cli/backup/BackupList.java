@@ -1,10 +1,10 @@
 package dev.muster.cli.backup;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.ShownText;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -1,9 +1,9 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -2,8 +2,8 @@ package dev.muster.cli.build;
 
 import dev.muster.api.BuildPlan;
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.ImageReference;
 import dev.muster.api.StackSpec;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.stack.convert.Builds;
 import dev.muster.stack.convert.ImageBuild;

@@ -1,10 +1,10 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageCalls;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.UnshareImageRequest;
+import dev.muster.api.call.ImageCalls;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

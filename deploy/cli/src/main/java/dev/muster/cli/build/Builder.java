@@ -1,6 +1,6 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.stack.convert.ImageBuild;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
 import dev.muster.stack.convert.ImageBuild;

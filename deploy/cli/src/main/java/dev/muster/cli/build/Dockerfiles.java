@@ -1,6 +1,6 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.dockerfile.Dockerfile;
 import dev.muster.dockerfile.IgnoreFile;

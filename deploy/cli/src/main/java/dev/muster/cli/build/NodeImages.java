@@ -1,8 +1,8 @@
 package dev.muster.cli.build;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageReference;
 import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.image.ImageTransfers;

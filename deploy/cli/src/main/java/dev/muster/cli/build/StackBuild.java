@@ -1,8 +1,8 @@
 package dev.muster.cli.build;
 
 import dev.muster.api.BuildPlan;
-import dev.muster.api.ImageReference;
 import dev.muster.api.StackSpec;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -2,13 +2,13 @@ package dev.muster.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateClientRequest;
 import dev.muster.api.CreateClientResponse;
 import dev.muster.api.Durations;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.RemoveClientRequest;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;

@@ -1,6 +1,6 @@
 package dev.muster.cli.command;
 
-import dev.muster.api.Spelling;
+import dev.muster.api.text.Spelling;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.muster.cli.command;
 
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;

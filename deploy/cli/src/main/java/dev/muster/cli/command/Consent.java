@@ -1,6 +1,6 @@
 package dev.muster.cli.command;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import java.util.List;

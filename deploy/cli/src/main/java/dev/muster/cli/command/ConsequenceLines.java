@@ -1,7 +1,7 @@
 package dev.muster.cli.command;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.util.List;
 
 /** The consequences of a change, one to a line. A loss begins with "!". */

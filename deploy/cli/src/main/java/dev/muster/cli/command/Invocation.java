@@ -2,7 +2,7 @@ package dev.muster.cli.command;
 
 import com.google.protobuf.MessageLite;
 import dev.muster.api.Filter;
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Filters;

@@ -1,7 +1,6 @@
 package dev.muster.cli.command;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Filter;
 import dev.muster.api.GetClusterRequest;
@@ -9,11 +8,12 @@ import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.cli.transport.Daemon;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.cli.console;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.muster.cli.console;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.muster.cli.container;
 
-import dev.muster.api.DetachKeys;
-import dev.muster.api.JsonValue;
+import dev.muster.api.container.DetachKeys;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.exec.ExecCommand;

@@ -1,9 +1,9 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.Filter;
-import dev.muster.api.JsonValue;
-import dev.muster.api.PortAddresses;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.JsonValue;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;

@@ -1,6 +1,6 @@
 package dev.muster.cli.container;
 
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;

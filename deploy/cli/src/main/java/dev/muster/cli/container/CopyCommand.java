@@ -2,7 +2,7 @@ package dev.muster.cli.container;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -2,7 +2,7 @@ package dev.muster.cli.container;
 
 import dev.muster.api.DeviceLimit;
 import dev.muster.api.KernelSettings;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.Pairs;

@@ -1,10 +1,10 @@
 package dev.muster.cli.container;
 
 import dev.muster.api.CreateContainerResponse;
-import dev.muster.api.LetterCase;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;

@@ -1,6 +1,6 @@
 package dev.muster.cli.container;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.GpuOption;
 import dev.muster.cli.value.MountOption;

@@ -1,7 +1,7 @@
 package dev.muster.cli.container;
 
-import dev.muster.api.JsonValue;
-import dev.muster.api.PortAddresses;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;

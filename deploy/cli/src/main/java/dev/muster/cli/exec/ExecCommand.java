@@ -1,12 +1,12 @@
 package dev.muster.cli.exec;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ControlCalls;
-import dev.muster.api.DetachKeys;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.container.DetachKeys;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;

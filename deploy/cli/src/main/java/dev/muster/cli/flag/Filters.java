@@ -1,8 +1,8 @@
 package dev.muster.cli.flag;
 
 import dev.muster.api.Filter;
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

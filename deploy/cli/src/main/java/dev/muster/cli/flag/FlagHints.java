@@ -1,6 +1,6 @@
 package dev.muster.cli.flag;
 
-import dev.muster.api.Spelling;
+import dev.muster.api.text.Spelling;
 import java.util.Map;
 
 /** Suggestions for flags that a command does not have. */

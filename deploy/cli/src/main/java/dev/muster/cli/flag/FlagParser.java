@@ -1,6 +1,6 @@
 package dev.muster.cli.flag;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.muster.cli.flag;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;

@@ -1,7 +1,7 @@
 package dev.muster.cli.host;
 
 import dev.muster.api.JoinRequest;
-import dev.muster.api.NodeCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.Subprocess;

@@ -1,14 +1,14 @@
 package dev.muster.cli.host;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.JoinRequest;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeRole;
 import dev.muster.api.VersionRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.node.NodeProblems;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -1,12 +1,12 @@
 package dev.muster.cli.host;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.UnlockRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

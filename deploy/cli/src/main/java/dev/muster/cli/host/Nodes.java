@@ -2,7 +2,6 @@ package dev.muster.cli.host;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Node;
@@ -11,6 +10,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

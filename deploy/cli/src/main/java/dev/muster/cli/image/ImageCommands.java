@@ -1,6 +1,6 @@
 package dev.muster.cli.image;
 
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;

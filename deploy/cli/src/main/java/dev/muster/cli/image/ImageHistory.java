@@ -1,7 +1,7 @@
 package dev.muster.cli.image;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -1,7 +1,7 @@
 package dev.muster.cli.image;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;

@@ -1,5 +1,5 @@
 /**
- * JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. {@link dev.muster.api.JsonValue} reads
+ * JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. {@link dev.muster.api.text.JsonValue} reads
  * the fields of an answer. Depends on Jackson and {@code api} only.
  */
 @NullMarked

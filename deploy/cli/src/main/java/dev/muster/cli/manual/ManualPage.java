@@ -1,6 +1,6 @@
 package dev.muster.cli.manual;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -3,7 +3,7 @@ package dev.muster.cli.migrate;
 import dev.muster.api.GroupPlan;
 import dev.muster.api.Migration;
 import dev.muster.api.PlanMigrationResponse;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.output.Table;
 import dev.muster.cli.output.Words;
 import dev.muster.host.SizeText;

@@ -1,10 +1,10 @@
 package dev.muster.cli.migrate;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Route;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.RouteSpec;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.migrate.TraefikRouter.Translation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

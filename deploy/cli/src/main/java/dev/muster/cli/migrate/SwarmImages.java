@@ -1,12 +1,12 @@
 package dev.muster.cli.migrate;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GroupPlan;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ListRegistryLoginsRequest;
-import dev.muster.api.RegistryNames;
 import dev.muster.api.SetRegistryLoginRequest;
-import dev.muster.api.ShownText;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;

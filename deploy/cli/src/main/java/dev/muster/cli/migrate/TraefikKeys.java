@@ -1,7 +1,7 @@
 package dev.muster.cli.migrate;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -2,10 +2,10 @@ package dev.muster.cli.migrate;
 
 import static dev.muster.cli.migrate.TraefikRule.require;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.RouteSpec;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

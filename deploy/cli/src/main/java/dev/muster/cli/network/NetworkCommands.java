@@ -1,15 +1,15 @@
 package dev.muster.cli.network;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.Driver;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.network.NetworkDriver;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;

@@ -1,12 +1,12 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.PlanPruneRequest;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.node.NodeItems;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;

@@ -1,19 +1,19 @@
 package dev.muster.cli.node;
 
 import dev.muster.api.ApproveNodeRequest;
-import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.Ids;
-import dev.muster.api.LetterCase;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.container.DeviceUse;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;

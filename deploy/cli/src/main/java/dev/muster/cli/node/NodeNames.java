@@ -1,9 +1,9 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Node;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Filters;

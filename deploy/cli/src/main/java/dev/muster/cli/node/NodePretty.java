@@ -2,10 +2,10 @@ package dev.muster.cli.node;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.Reachability;
 import dev.muster.api.Task;
 import dev.muster.api.container.DeviceUse;
+import dev.muster.api.node.NodeProblems;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Words;

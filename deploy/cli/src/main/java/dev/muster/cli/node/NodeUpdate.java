@@ -1,12 +1,12 @@
 package dev.muster.cli.node;
 
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Node;
 import dev.muster.api.NodeSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;

@@ -1,9 +1,6 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortReport;
@@ -11,6 +8,9 @@ import dev.muster.api.ProbeClusterRequest;
 import dev.muster.api.ProbeClusterResponse;
 import dev.muster.api.ProbeNewHostRequest;
 import dev.muster.api.Reachability;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;

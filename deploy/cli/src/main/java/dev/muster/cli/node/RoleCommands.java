@@ -1,10 +1,10 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;

@@ -1,7 +1,7 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.NodeCalls;
 import dev.muster.api.SetAddressRequest;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

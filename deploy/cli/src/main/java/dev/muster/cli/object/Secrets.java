@@ -2,7 +2,6 @@ package dev.muster.cli.object;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.Driver;
 import dev.muster.api.GetSecretRequest;
@@ -12,6 +11,7 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateSecretRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;

@@ -1,7 +1,7 @@
 package dev.muster.cli.output;
 
 import dev.muster.api.FailoverStatus;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.util.List;
 import java.util.stream.Stream;
 

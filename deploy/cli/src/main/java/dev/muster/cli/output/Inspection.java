@@ -1,7 +1,7 @@
 package dev.muster.cli.output;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Template;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;

@@ -1,8 +1,8 @@
 package dev.muster.cli.output;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Fields;
 import dev.muster.api.gotemplate.Template;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;

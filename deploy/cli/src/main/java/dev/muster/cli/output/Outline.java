@@ -1,6 +1,6 @@
 package dev.muster.cli.output;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package dev.muster.cli.output;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.GoFunctions;
 import dev.muster.api.gotemplate.GoValues;
 import dev.muster.api.gotemplate.Template;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.gotemplate.TemplateFunction;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.json.Json;
 import java.util.List;
 import java.util.Map;

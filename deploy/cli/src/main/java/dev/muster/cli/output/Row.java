@@ -1,9 +1,9 @@
 package dev.muster.cli.output;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.api.gotemplate.Fields;
+import dev.muster.api.text.ShownText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dev.muster.cli.output;
 
 import dev.muster.api.Availability;
-import dev.muster.api.LetterCase;
 import dev.muster.api.NodeState;
 import dev.muster.api.Plugin;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Reachability;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.LetterCase;
 import dev.muster.stack.grammar.Vocabulary;
 import java.util.ArrayList;
 import java.util.Comparator;

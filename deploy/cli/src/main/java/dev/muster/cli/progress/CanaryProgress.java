@@ -1,12 +1,12 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.ReleaseText;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

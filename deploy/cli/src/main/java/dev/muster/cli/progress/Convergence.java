@@ -2,15 +2,15 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.cli.output.Words;
 import java.time.Duration;
 import java.util.ArrayList;

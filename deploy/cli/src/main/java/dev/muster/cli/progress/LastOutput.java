@@ -1,12 +1,12 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetTaskRequest;
-import dev.muster.api.Hooks;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.Task;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.Hooks;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;

@@ -1,11 +1,11 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeProgressRequest;
 import dev.muster.api.GetNodeProgressResponse;
 import dev.muster.api.Node;
-import dev.muster.api.ShownText;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.output.Words;

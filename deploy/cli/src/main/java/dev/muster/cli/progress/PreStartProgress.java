@@ -1,8 +1,8 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Hooks;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
-import dev.muster.api.JobRuns;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

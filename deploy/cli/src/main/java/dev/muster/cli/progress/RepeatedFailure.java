@@ -2,13 +2,13 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.cli.task.TaskTable;
 import java.time.Duration;
 import java.util.ArrayList;

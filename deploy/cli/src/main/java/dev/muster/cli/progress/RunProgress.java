@@ -1,10 +1,10 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
-import dev.muster.api.ShownText;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.ShownText;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

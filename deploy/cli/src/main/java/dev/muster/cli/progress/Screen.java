@@ -1,6 +1,6 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.console.Console;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
 import dev.muster.api.Explained;
 import dev.muster.api.Names;
@@ -8,8 +7,9 @@ import dev.muster.api.PreStartStatus;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

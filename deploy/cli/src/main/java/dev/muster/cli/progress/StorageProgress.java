@@ -2,10 +2,10 @@ package dev.muster.cli.progress;
 
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ListStorageResponse;
-import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
+import dev.muster.api.call.StorageCalls;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;

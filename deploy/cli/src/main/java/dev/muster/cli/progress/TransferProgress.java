@@ -1,6 +1,6 @@
 package dev.muster.cli.progress;
 
-import dev.muster.api.JsonValue;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;

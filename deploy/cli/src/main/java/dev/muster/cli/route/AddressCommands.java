@@ -1,13 +1,13 @@
 package dev.muster.cli.route;
 
 import com.google.protobuf.MessageLite;
-import dev.muster.api.AddressCalls;
 import dev.muster.api.AddressSpec;
 import dev.muster.api.AddressStatus;
 import dev.muster.api.CreateAddressRequest;
 import dev.muster.api.ListAddressesRequest;
 import dev.muster.api.RemoveAddressRequest;
-import dev.muster.api.ShownText;
+import dev.muster.api.call.AddressCalls;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;

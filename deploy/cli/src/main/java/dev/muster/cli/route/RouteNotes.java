@@ -2,8 +2,8 @@ package dev.muster.cli.route;
 
 import dev.muster.api.RouteStatus;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;

@@ -1,8 +1,8 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
-import dev.muster.api.Spelling;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.text.Spelling;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;

@@ -1,10 +1,10 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetTaskRequest;
 import dev.muster.api.LogSelector;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;

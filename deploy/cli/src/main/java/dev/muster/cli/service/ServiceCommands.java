@@ -2,11 +2,11 @@ package dev.muster.cli.service;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Service;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.EachOf;

@@ -1,8 +1,8 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.ImageReference;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;

@@ -1,11 +1,11 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.JobRuns;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceVersion;
-import dev.muster.api.ShownText;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -2,9 +2,9 @@ package dev.muster.cli.service;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Hook;
-import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.service.Hooks;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;

@@ -1,14 +1,14 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.JobRuns;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.image.ImageBuilds;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;

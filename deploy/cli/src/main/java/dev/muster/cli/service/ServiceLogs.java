@@ -1,12 +1,12 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogStream;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.log.LogOrder;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -1,6 +1,5 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Explained;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.Reason.Code;
@@ -9,11 +8,12 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.task.TaskTable;

@@ -1,9 +1,9 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.RebalanceServiceRequest;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.SpreadVolumesRequest;
-import dev.muster.api.StorageCalls;
+import dev.muster.api.call.ReleaseCalls;
+import dev.muster.api.call.StorageCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

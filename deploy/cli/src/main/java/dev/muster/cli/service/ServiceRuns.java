@@ -1,15 +1,15 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
-import dev.muster.api.KeptRuns;
 import dev.muster.api.LogSelector;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
-import dev.muster.api.ShownText;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ReleaseCalls;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.KeptRuns;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

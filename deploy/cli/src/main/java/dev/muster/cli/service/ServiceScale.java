@@ -1,11 +1,11 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Replicas;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;

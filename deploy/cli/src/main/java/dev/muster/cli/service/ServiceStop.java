@@ -1,8 +1,8 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -1,9 +1,9 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.ReleaseText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.node.NodeNames;

@@ -1,15 +1,15 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.PromoteServiceRequest;
-import dev.muster.api.ReleaseCalls;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ReleaseCalls;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.ReleaseText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;

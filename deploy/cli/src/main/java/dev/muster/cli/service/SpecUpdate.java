@@ -2,14 +2,14 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.GenericResource;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
 import dev.muster.api.Placement;
-import dev.muster.api.Replicas;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Replicas;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;

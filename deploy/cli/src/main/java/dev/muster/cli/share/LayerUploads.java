@@ -2,8 +2,8 @@ package dev.muster.cli.share;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Blob;
-import dev.muster.api.ImageCalls;
 import dev.muster.api.UploadLayerRequest;
+import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;

@@ -1,11 +1,11 @@
 package dev.muster.cli.share;
 
-import dev.muster.api.ImageCalls;
-import dev.muster.api.ImageReference;
 import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.ShareImageResponse;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UnshareImageRequest;
+import dev.muster.api.call.ImageCalls;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;

@@ -1,6 +1,6 @@
 package dev.muster.cli.share;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.console.Console;
 import dev.muster.host.SizeText;
 import java.time.Duration;

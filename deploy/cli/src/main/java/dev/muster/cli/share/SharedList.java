@@ -2,12 +2,12 @@ package dev.muster.cli.share;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Blob;
-import dev.muster.api.ImageCalls;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
+import dev.muster.api.call.ImageCalls;
+import dev.muster.api.image.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;

@@ -2,13 +2,13 @@ package dev.muster.cli.stack;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
 import dev.muster.api.StackAction;
-import dev.muster.api.TaskStates;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.TaskStates;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;

@@ -2,8 +2,8 @@ package dev.muster.cli.stack;
 
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
 import dev.muster.api.StackAction;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.build.StackBuild;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;

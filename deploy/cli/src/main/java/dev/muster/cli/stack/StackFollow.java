@@ -1,9 +1,9 @@
 package dev.muster.cli.stack;
 
-import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.GitSource;
 import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.call.FollowCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;

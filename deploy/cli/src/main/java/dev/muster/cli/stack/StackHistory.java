@@ -1,14 +1,14 @@
 package dev.muster.cli.stack;
 
 import dev.muster.api.DeployRecord;
-import dev.muster.api.FollowCalls;
-import dev.muster.api.LetterCase;
-import dev.muster.api.ReleaseCalls;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.RollBackStackRequest;
-import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackHistoryRequest;
+import dev.muster.api.call.FollowCalls;
+import dev.muster.api.call.ReleaseCalls;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -3,7 +3,7 @@ package dev.muster.cli.stack;
 import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.RetireStackKeysRequest;
 import dev.muster.api.RotateStackKeysRequest;
-import dev.muster.api.StackKeyCalls;
+import dev.muster.api.call.StackKeyCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -1,9 +1,9 @@
 package dev.muster.cli.stack;
 
-import dev.muster.api.FollowCalls;
 import dev.muster.api.ListFollowedStacksRequest;
 import dev.muster.api.ListFollowedStacksResponse.Entry;
 import dev.muster.api.Service;
+import dev.muster.api.call.FollowCalls;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.output.Listing;

@@ -1,7 +1,7 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.stack.grammar.ByteSize;

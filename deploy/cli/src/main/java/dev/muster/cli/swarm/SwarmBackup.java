@@ -2,8 +2,8 @@ package dev.muster.cli.swarm;
 
 import dev.muster.api.BackupRequest;
 import dev.muster.api.ConfirmBackupRequest;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.SendStateRequest;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

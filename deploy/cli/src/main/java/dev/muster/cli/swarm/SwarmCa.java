@@ -2,9 +2,9 @@ package dev.muster.cli.swarm;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

@@ -1,14 +1,14 @@
 package dev.muster.cli.swarm;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.JoinRequest;
 import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;

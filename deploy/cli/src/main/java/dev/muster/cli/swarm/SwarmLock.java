@@ -1,13 +1,13 @@
 package dev.muster.cli.swarm;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

@@ -2,11 +2,11 @@ package dev.muster.cli.swarm;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.BackupHeader;
-import dev.muster.api.LetterCase;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;

@@ -1,8 +1,8 @@
 package dev.muster.cli.swarm;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.UpdateClusterRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

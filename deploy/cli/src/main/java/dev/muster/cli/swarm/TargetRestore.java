@@ -1,10 +1,10 @@
 package dev.muster.cli.swarm;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.backup.PasswordText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;

@@ -1,6 +1,6 @@
 package dev.muster.cli.system;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;

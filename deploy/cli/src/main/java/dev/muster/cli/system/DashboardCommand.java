@@ -1,7 +1,7 @@
 package dev.muster.cli.system;
 
 import dev.muster.api.DashboardRequest;
-import dev.muster.api.NodeCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -1,8 +1,8 @@
 package dev.muster.cli.system;
 
-import dev.muster.api.NodeCalls;
 import dev.muster.api.VersionRequest;
 import dev.muster.api.VersionResponse;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.context.DaemonChoice;

@@ -1,17 +1,17 @@
 package dev.muster.cli.task;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
-import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
-import dev.muster.api.LetterCase;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;

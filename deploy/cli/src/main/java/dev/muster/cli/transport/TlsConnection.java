@@ -1,6 +1,6 @@
 package dev.muster.cli.transport;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

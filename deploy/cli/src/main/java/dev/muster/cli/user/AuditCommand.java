@@ -2,9 +2,9 @@ package dev.muster.cli.user;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.TimeFlag;

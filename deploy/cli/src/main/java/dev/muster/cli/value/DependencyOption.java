@@ -1,8 +1,8 @@
 package dev.muster.cli.value;
 
 import dev.muster.api.Dependency;
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.muster.cli.value;
 
 import dev.muster.api.ExternalCa;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.muster.cli.value;
 
 import dev.muster.api.FileTarget;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.List;
 
 /** {@code --secret} and {@code --config}: {@code NAME} or {@code source=NAME,target=…,uid=…,gid=…,mode=0400}. */

@@ -1,8 +1,8 @@
 package dev.muster.cli.value;
 
 import dev.muster.api.DeviceRequest;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.List;
 
 /** The value of {@code --gpus}, as in Docker: {@code all}, a count, or fields such as {@code "device=0,1",driver=nvidia}. */

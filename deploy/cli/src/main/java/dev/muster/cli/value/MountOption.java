@@ -2,12 +2,12 @@ package dev.muster.cli.value;
 
 import dev.muster.api.BindOptions;
 import dev.muster.api.Driver;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.BindRecursion;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.Vocabulary;

@@ -1,8 +1,8 @@
 package dev.muster.cli.value;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 
 /** {@code --network NAME} or {@code name=NAME,alias=…,ip=…,driver-opt=K=V}. */
 public final class NetworkOption {

@@ -2,8 +2,8 @@ package dev.muster.cli.value;
 
 import dev.muster.api.CredentialSpec;
 import dev.muster.api.GenericResource;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Ulimit;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.ExtraHost;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.muster.cli.value;
 
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.Vocabulary;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.muster.cli.volume;
 
-import dev.muster.api.ClusterVolumeCalls;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.DetachClusterVolumeRequest;
-import dev.muster.api.JsonValue;
 import dev.muster.api.UpdateClusterVolumeRequest;
+import dev.muster.api.call.ClusterVolumeCalls;
+import dev.muster.api.text.JsonValue;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;

@@ -1,13 +1,13 @@
 package dev.muster.cli.volume;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.PreviewStorageRequest;
-import dev.muster.api.StorageCalls;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
+import dev.muster.api.call.StorageCalls;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;

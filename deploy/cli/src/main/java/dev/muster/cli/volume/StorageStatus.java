@@ -1,13 +1,13 @@
 package dev.muster.cli.volume;
 
 import dev.muster.api.ListStorageResponse;
-import dev.muster.api.ShownText;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.output.AdviceLines;
 import dev.muster.cli.output.Listing;

@@ -1,7 +1,7 @@
 package dev.muster.cli.volume;
 
-import dev.muster.api.JsonValue;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.EachOf;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.ControlCalls;
-import dev.muster.api.ImageCalls;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.UnshareImageResponse;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.Program;
 import dev.muster.cli.Run;
 import java.io.IOException;

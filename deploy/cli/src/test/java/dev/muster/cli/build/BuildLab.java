@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.FindLayersResponse;
-import dev.muster.api.ImageCalls;
 import dev.muster.api.ListServicesResponse;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
 import dev.muster.api.SharedImage;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ImageCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.console.Console;

@@ -3,7 +3,6 @@ package dev.muster.cli.completion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
@@ -15,8 +14,9 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.StorageCalls;
 import dev.muster.api.Volume;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.StorageCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.console.Console.Terminal;

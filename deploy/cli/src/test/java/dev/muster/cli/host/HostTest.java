@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.JoinRequest;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.command.Subprocess;

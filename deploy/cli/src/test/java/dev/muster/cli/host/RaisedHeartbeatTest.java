@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;

@@ -3,10 +3,10 @@ package dev.muster.cli.share;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ImageCalls;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.UnshareImageResponse;
+import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.console.Console;

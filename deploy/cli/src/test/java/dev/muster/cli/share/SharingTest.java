@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.api.Blob;
-import dev.muster.api.ImageCalls;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
 import dev.muster.api.UploadLayerResponse;
+import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.host.SearchPath;

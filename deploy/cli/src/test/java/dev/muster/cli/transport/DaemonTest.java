@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ListSecretsRequest;
@@ -15,6 +14,7 @@ import dev.muster.api.SecretSpec;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.FakeDaemon;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import dev.muster.api.EndpointSpec;
 import dev.muster.api.FileTarget;
 import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

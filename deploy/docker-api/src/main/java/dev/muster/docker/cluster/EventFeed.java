@@ -1,7 +1,7 @@
 package dev.muster.docker.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.HostEvent;
+import dev.muster.api.node.HostEvent;
 import dev.muster.docker.cluster.ClusterEvents.Event;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.manager.state.ClusterStates;

@@ -1,10 +1,10 @@
 package dev.muster.docker.cluster;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;

@@ -1,7 +1,7 @@
 package dev.muster.docker.cluster;
 
 import com.google.protobuf.Message;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;

@@ -1,6 +1,5 @@
 package dev.muster.docker.cluster;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.Filter;
@@ -8,14 +7,15 @@ import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveNetworkResponse;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.check.LocalNetworkCheck;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.docker.request.Pruning;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.network.Networks;

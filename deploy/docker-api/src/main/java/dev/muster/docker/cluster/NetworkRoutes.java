@@ -1,14 +1,14 @@
 package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.SubnetUse;
 import dev.muster.api.Task;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.network.NetworkDriver;
 import dev.muster.docker.form.NetworkForms;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.Pruning;

@@ -1,6 +1,5 @@
 package dev.muster.docker.cluster;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.GetConfigRequest;
@@ -11,6 +10,7 @@ import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.request.WarningLog;

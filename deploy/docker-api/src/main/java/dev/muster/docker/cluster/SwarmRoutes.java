@@ -1,6 +1,5 @@
 package dev.muster.docker.cluster;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.GetUnlockKeyRequest;
@@ -8,6 +7,7 @@ import dev.muster.api.ListNodesRequest;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.request.WarningLog;

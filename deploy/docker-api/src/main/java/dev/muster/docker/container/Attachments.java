@@ -1,14 +1,14 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ContainerIds;
-import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.Subnet;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.network.Subnet;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;

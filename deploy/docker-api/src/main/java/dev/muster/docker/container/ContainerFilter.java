@@ -1,9 +1,9 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.Filter;
-import dev.muster.api.ImageReference;
-import dev.muster.api.KeySelection;
-import dev.muster.api.LetterCase;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.log.KeySelection;
+import dev.muster.api.text.LetterCase;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.TaskContainer;

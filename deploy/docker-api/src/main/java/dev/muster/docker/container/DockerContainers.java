@@ -1,10 +1,10 @@
 package dev.muster.docker.container;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Task;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Exchange;

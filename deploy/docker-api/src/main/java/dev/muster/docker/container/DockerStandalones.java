@@ -1,16 +1,16 @@
 package dev.muster.docker.container;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ContainerIds;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Network;
-import dev.muster.api.NodeCalls;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.container.ContainerIds;
+import dev.muster.api.image.Architectures;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.form.StandaloneForms;
 import dev.muster.docker.image.DockerBuilds;

@@ -1,9 +1,9 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.LogSettings;
 import dev.muster.api.Mount;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.log.LogSettings;
 import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import java.util.List;

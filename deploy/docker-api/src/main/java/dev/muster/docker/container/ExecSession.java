@@ -2,12 +2,12 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import dev.muster.api.DetachKeys;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.TerminalSize;
+import dev.muster.api.container.DetachKeys;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.StreamFrames;

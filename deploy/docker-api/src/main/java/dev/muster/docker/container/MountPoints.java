@@ -1,8 +1,8 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
+import dev.muster.api.text.LetterCase;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.task.NodeServices;

@@ -1,6 +1,6 @@
 package dev.muster.docker.container;
 
-import dev.muster.api.DetachKeys;
+import dev.muster.api.container.DetachKeys;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.Duplex;

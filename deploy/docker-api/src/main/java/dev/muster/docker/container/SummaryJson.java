@@ -2,10 +2,10 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ExposedPorts;
-import dev.muster.api.LetterCase;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
+import dev.muster.api.container.ExposedPorts;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.LetterCase;
 import dev.muster.docker.form.StandaloneForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.host.DurationText;

@@ -11,7 +11,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.http.HttpFailure;
 import java.math.BigDecimal;
 import java.math.BigInteger;

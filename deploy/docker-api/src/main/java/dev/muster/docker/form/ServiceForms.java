@@ -10,7 +10,6 @@ import dev.muster.api.Limits;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Placement;
 import dev.muster.api.PortConfig;
-import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ResourceRequirements;
@@ -18,6 +17,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.service.Replicas;
 
 /** The forms of a {@link ServiceSpec} and of what is in it. */
 public final class ServiceForms {

@@ -1,9 +1,9 @@
 package dev.muster.docker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
+import dev.muster.api.text.LetterCase;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;

@@ -2,7 +2,7 @@ package dev.muster.docker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;

@@ -1,7 +1,7 @@
 package dev.muster.docker.image;
 
 import dev.muster.api.Filter;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.docker.request.Pruning;
 import dev.muster.docker.volume.VolumeFilter;
 import dev.muster.http.HttpFailure;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

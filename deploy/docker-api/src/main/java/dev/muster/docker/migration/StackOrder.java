@@ -1,11 +1,11 @@
 package dev.muster.docker.migration;
 
 import dev.muster.api.ConfigReference;
-import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Ulimit;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.stack.grammar.Capabilities;
 import java.util.Comparator;

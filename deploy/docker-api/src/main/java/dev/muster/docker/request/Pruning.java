@@ -1,7 +1,7 @@
 package dev.muster.docker.request;
 
 import dev.muster.api.Filter;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.http.HttpFailure;
 import dev.muster.stack.grammar.Moment;
 import java.time.Instant;

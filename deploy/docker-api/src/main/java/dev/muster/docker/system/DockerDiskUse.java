@@ -3,7 +3,7 @@ package dev.muster.docker.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.docker.image.DockerBuilds;
 import dev.muster.docker.image.ImageJson;
 import dev.muster.docker.request.DockerJson;

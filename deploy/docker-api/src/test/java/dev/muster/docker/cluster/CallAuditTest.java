@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import dev.muster.api.AuditText;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetUnlockKeyRequest;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.docker.container.DockerCommits;
 import dev.muster.docker.image.DockerImages;
 import dev.muster.docker.volume.DockerVolumes;

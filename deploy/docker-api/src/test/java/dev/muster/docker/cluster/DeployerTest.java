@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.Platform;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.User;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.service.Hooks;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;

@@ -2,8 +2,8 @@ package dev.muster.docker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ImageBuilds;
 import dev.muster.api.Service;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;

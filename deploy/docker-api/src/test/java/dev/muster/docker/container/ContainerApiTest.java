@@ -3,7 +3,6 @@ package dev.muster.docker.container;
 import static dev.muster.worker.task.TaskLab.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.LogStream;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeProblem;
@@ -11,6 +10,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TmpfsOptions;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;

@@ -3,7 +3,7 @@ package dev.muster.docker.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Access;
 import dev.muster.http.HttpServer;

@@ -1,10 +1,10 @@
 package dev.muster.node.api;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ImageReference;
 import dev.muster.api.NetworkAssignment;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.image.ImageReference;
 import dev.muster.docker.cluster.ClusterRoutes;
 import dev.muster.docker.cluster.DockerMembership;
 import dev.muster.docker.cluster.EventRoutes;

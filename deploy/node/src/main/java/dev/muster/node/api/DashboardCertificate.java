@@ -1,8 +1,8 @@
 package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.Expiry;
 import dev.muster.api.Validity;
+import dev.muster.api.node.Expiry;
 import dev.muster.pki.ApiCertificates.Server;
 import dev.muster.pki.GivenCertificate;
 import io.netty.handler.ssl.SslContext;

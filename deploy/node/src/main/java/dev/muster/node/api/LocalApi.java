@@ -1,6 +1,6 @@
 package dev.muster.node.api;
 
-import dev.muster.api.NodeCalls;
+import dev.muster.api.call.NodeCalls;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.host.AtomicFiles;
 import dev.muster.http.Handler;

@@ -2,11 +2,11 @@ package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.LocalNodeState;
-import dev.muster.api.LogSettings;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.RootRotation;
 import dev.muster.api.VersionResponse;
+import dev.muster.api.log.LogSettings;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.monitoring.health.ReceiverHealth;

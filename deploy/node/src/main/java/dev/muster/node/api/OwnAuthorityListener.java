@@ -1,7 +1,7 @@
 package dev.muster.node.api;
 
-import dev.muster.api.Expiry;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.node.Expiry;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;

@@ -2,12 +2,12 @@ package dev.muster.node.host;
 
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
-import dev.muster.api.LogSettings;
-import dev.muster.api.Subnet;
 import dev.muster.api.Ulimit;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.KernelRules;
 import dev.muster.api.container.NameRules;
+import dev.muster.api.log.LogSettings;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.mount.IdRange;

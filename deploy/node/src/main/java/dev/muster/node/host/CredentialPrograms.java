@@ -1,7 +1,7 @@
 package dev.muster.node.host;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
 import dev.muster.host.SearchPath;

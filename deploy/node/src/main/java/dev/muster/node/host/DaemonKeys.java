@@ -3,7 +3,7 @@ package dev.muster.node.host;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.muster.node.host;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ImageReference;
 import dev.muster.api.TrustRule;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.TrustedImages;

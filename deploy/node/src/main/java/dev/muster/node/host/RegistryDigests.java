@@ -1,6 +1,6 @@
 package dev.muster.node.host;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.DurationText;
 import dev.muster.host.SearchPath;
 import dev.muster.manager.control.service.ImageResolver;

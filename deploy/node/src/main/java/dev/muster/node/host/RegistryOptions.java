@@ -1,6 +1,6 @@
 package dev.muster.node.host;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.worker.image.registry.RegistrySettings;
 import java.nio.file.Path;
 import java.util.HashMap;

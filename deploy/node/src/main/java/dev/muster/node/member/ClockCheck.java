@@ -1,6 +1,6 @@
 package dev.muster.node.member;
 
-import dev.muster.api.ClockOffsets;
+import dev.muster.api.node.ClockOffsets;
 import dev.muster.pki.ManagerClocks;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import dev.muster.api.FloatingAddress;
 import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.ProbeRing;
+import dev.muster.api.network.ProbeRing;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.volume.FenceGaps;

@@ -4,7 +4,7 @@ import dev.muster.api.AddressReport.Role;
 import dev.muster.api.AddressStatus;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.Node;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;

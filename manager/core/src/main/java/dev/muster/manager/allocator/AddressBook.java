@@ -2,7 +2,7 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
+import dev.muster.api.network.NetworkDriver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.muster.manager.allocator;
 
 import dev.muster.api.Network;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.NetworkUse;
 import java.util.HashMap;

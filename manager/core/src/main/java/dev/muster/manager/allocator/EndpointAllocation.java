@@ -1,16 +1,16 @@
 package dev.muster.manager.allocator;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.Endpoint;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.Explained;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.VirtualIp;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.PortAddresses;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkMtu;
-import dev.muster.api.TaskStates;
+import dev.muster.api.network.NetworkMtu;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.SmallestLink;
 import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ChangeSetBuilder;

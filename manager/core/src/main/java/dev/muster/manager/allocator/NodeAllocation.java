@@ -6,7 +6,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.Touched;

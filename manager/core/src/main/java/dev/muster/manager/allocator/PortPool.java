@@ -1,11 +1,11 @@
 package dev.muster.manager.allocator;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Service;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.HostListeners;
 import dev.muster.manager.state.settings.OwnPorts;

@@ -1,6 +1,6 @@
 package dev.muster.manager.allocator;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.muster.manager.allocator;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.service.Hooks;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.Kind;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,14 +1,14 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.DeletedVolumes;

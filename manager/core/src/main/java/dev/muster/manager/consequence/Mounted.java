@@ -1,10 +1,10 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Mount;
-import dev.muster.api.NestedMounts;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.List;

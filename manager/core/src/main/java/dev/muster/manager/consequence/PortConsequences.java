@@ -1,12 +1,12 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

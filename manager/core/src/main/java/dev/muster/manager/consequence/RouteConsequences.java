@@ -1,9 +1,9 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Replicas;
 import dev.muster.api.Route;
 import dev.muster.api.Service;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.RouteIndex;
 import dev.muster.manager.text.Words;

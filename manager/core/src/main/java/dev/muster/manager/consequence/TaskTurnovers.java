@@ -1,18 +1,18 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Availability;
-import dev.muster.api.Canaries;
-import dev.muster.api.Hooks;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;

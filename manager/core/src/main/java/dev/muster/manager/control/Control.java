@@ -69,7 +69,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The cluster's control API, in process: a method for every call in {@link dev.muster.api.ControlCalls}. Any thread;
+ * The cluster's control API, in process: a method for every call in {@link dev.muster.api.call.ControlCalls}. Any thread;
  * calls block until their change is committed, so make them on virtual threads. If a call throws
  * {@link ControlFailure}, nothing has changed.
  *

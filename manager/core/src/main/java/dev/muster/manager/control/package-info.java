@@ -1,5 +1,5 @@
 /**
- * The cluster's control API: a method for every call in {@link dev.muster.api.ControlCalls}, in a package for each
+ * The cluster's control API: a method for every call in {@link dev.muster.api.call.ControlCalls}, in a package for each
  * subject. Users reach it through {@code gate}.
  *
  * <p>A call reads the state, checks the request, and puts all changes into one atomic change set ({@code

@@ -1,7 +1,7 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Secret;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.regex.Pattern;
 
 /** What binds the cluster's ACME account to a customer's account at the authority (RFC 8555, 7.3.4). */

@@ -1,11 +1,11 @@
 package dev.muster.manager.route;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.RouteIndex;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,6 @@
 package dev.muster.manager.route;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.Expiry;
 import dev.muster.api.Explained;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason;
@@ -12,11 +9,14 @@ import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.Service;
-import dev.muster.api.ShownText;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.node.Expiry;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;

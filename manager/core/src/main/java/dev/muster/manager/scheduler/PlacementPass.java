@@ -4,12 +4,12 @@ import static dev.muster.manager.service.fit.Fit.passes;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.fit.Candidate;

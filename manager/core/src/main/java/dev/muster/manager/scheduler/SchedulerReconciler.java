@@ -1,11 +1,11 @@
 package dev.muster.manager.scheduler;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.label.PlacementLabels;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;

@@ -1,14 +1,14 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.service.fit.Candidate;
 import dev.muster.manager.service.fit.Explanation;

@@ -4,7 +4,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskTimes;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;

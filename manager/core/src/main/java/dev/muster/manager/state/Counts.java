@@ -1,11 +1,11 @@
 package dev.muster.manager.state;
 
-import dev.muster.api.JobRuns;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 
 /** How many tasks a service has, and should have. Pure. */
 public final class Counts {

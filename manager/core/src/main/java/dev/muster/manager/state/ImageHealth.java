@@ -1,9 +1,9 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Blob;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.SharedImage;
+import dev.muster.api.image.ImageReference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

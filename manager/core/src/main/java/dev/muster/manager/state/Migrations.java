@@ -12,7 +12,7 @@ import dev.muster.api.Names;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

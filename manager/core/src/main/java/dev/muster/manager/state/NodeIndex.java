@@ -2,7 +2,7 @@ package dev.muster.manager.state;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 package dev.muster.manager.state;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
+import dev.muster.api.text.LetterCase;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 
 /** Names one stored object. Ordered by kind, then id. */
 public record ObjectKey(Kind kind, String id) implements Comparable<ObjectKey> {

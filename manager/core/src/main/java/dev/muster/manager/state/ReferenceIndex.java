@@ -1,14 +1,14 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
-import dev.muster.api.RegistryNames;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.image.RegistryNames;
+import dev.muster.api.volume.ClusterVolumes;
 import java.util.Collection;
 import java.util.Set;
 import java.util.SortedSet;

@@ -1,14 +1,14 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.IngressLabel;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.SharedImage;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

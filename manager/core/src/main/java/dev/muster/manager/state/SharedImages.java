@@ -2,14 +2,14 @@ package dev.muster.manager.state;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Hook;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Reachability;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.TaskStates;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.muster.manager.state;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.DeployRecord;
-import dev.muster.api.ImageBuilds;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.stack.convert.Namespace;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.muster.manager.state;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

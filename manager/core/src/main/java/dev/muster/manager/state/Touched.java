@@ -6,7 +6,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -7,7 +7,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.muster.api.Network;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.Mount;
-import dev.muster.api.NestedMounts;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.Task;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.ArrayList;
 import java.util.Collection;

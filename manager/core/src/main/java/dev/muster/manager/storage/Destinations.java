@@ -1,12 +1,12 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.placement.NodeEligibility;

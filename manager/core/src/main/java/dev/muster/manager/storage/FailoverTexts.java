@@ -5,7 +5,7 @@ import dev.muster.api.Failover;
 import dev.muster.api.OldVolumes;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;

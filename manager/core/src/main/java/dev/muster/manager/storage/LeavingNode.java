@@ -1,8 +1,8 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;

@@ -2,14 +2,14 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;

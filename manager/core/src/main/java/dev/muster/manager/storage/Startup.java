@@ -2,13 +2,13 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.volume.VolumeAdvice;

@@ -1,15 +1,15 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;

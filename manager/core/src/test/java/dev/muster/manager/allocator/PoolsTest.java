@@ -7,7 +7,7 @@ import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.NetworkUse;
 import java.util.List;
 import java.util.Optional;

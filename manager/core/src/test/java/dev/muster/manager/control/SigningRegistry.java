@@ -1,12 +1,12 @@
 package dev.muster.manager.control;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ImageReference;
 import dev.muster.api.SetTrustRuleRequest;
-import dev.muster.api.SigningKeys;
-import dev.muster.api.TrustRules;
 import dev.muster.api.TrustedKey;
 import dev.muster.api.VerifiedSignature;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.SigningKeys;
+import dev.muster.api.image.TrustRules;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.image.registry.Signatures;
 import java.security.GeneralSecurityException;

@@ -3,13 +3,13 @@ package dev.muster.manager.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Network;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.network.NetworkFeatures;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;

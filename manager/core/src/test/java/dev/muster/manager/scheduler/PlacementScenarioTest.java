@@ -10,7 +10,7 @@ import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;

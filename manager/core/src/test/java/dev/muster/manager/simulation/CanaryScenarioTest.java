@@ -3,13 +3,13 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.revision.CanaryTrial;
 import dev.muster.manager.service.revision.SpecChange;
 import java.time.Duration;

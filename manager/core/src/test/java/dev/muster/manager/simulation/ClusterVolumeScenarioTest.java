@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CreateClusterVolumeRequest;
 import dev.muster.api.CsiReport;
 import dev.muster.api.CsiTopology;
@@ -18,8 +17,9 @@ import dev.muster.api.NodeState;
 import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateClusterVolumeRequest;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;

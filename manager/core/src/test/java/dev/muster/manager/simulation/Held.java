@@ -3,7 +3,7 @@ package dev.muster.manager.simulation;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.StopServiceRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;

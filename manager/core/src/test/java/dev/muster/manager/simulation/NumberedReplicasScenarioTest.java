@@ -8,7 +8,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.ReplicaIdentity;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Dependency;
 import dev.muster.api.HealthProblem;
-import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedJobMode;
@@ -13,8 +12,9 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

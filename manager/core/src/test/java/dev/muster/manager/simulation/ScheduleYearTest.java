@@ -3,10 +3,10 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -7,7 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stopped;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.muster.manager.simulation;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,10 +1,10 @@
 package dev.muster.manager.simulation;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.muster.api.LogEntry;
 import dev.muster.api.StoredObject;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.muster.api.ListStorageRequest;
 import dev.muster.api.Mount;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.StorageOperations;
+import dev.muster.api.volume.StorageOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeAdvice;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.GuardReport;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.simulation.Specs;

@@ -16,7 +16,7 @@ import dev.muster.api.StorageOperation.Step;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;

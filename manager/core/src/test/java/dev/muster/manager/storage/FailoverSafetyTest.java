@@ -3,9 +3,9 @@ package dev.muster.manager.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeListStatus;
+import dev.muster.api.service.TaskStates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -14,7 +14,7 @@ import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.Map;

@@ -2,17 +2,17 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;

@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
@@ -8,9 +7,10 @@ import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;

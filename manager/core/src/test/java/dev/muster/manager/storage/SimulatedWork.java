@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.StorageReport;
@@ -8,6 +7,7 @@ import dev.muster.api.StorageWork;
 import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.WorkVolume;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.storage.SimulatedDisk.Copy;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.StandbyCheck;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.SharedImages;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.RemoveClientRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.user.SecondFactors;

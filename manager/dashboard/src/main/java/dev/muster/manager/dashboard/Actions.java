@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;

@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.AddressCalls;
 import dev.muster.api.AddressSpec;
 import dev.muster.api.CreateAddressRequest;
 import dev.muster.api.RemoveAddressRequest;
+import dev.muster.api.call.AddressCalls;
 import dev.muster.manager.control.gate.Calls;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.Exchange;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.page.JtehostNetworksGenerated;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.ConnectionLimits;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;

@@ -2,12 +2,12 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ConsequenceLists;
-import dev.muster.api.FollowCalls;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.Kind;
 import dev.muster.api.StackAction;
 import dev.muster.api.UnfollowStackRequest;
+import dev.muster.api.call.FollowCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.gate.Calls;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ImageCalls;
 import dev.muster.api.UnshareImageRequest;
+import dev.muster.api.call.ImageCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 

@@ -2,10 +2,10 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.gate.Calls;

@@ -1,13 +1,13 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Availability;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Ipam;
@@ -10,6 +9,7 @@ import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Kind;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.Exchange;
 import dev.muster.http.Gzip;
 import dev.muster.http.Handler;

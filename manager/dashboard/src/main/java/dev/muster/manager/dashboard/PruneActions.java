@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.PlanPruneRequest;
 import dev.muster.api.PruneNodeRequest;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.node.NodeItems;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Html;

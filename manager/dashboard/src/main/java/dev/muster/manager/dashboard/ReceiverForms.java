@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.Secret;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.monitoring.notify.MailAccount;

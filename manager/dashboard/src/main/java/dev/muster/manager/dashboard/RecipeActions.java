@@ -1,10 +1,10 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
-import dev.muster.api.RouteSyntax;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.network.RouteSyntax;
+import dev.muster.api.text.LetterCase;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.gate.Views;

@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.ListTrustRulesRequest;
 import dev.muster.api.ListTrustRulesResponse;
@@ -8,7 +7,8 @@ import dev.muster.api.RemoveRegistryLoginRequest;
 import dev.muster.api.RemoveTrustRuleRequest;
 import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.api.SetTrustRuleRequest;
-import dev.muster.api.TrustCalls;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.TrustCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.settings.TrustView;

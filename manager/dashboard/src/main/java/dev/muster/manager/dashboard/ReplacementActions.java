@@ -3,9 +3,9 @@ package dev.muster.manager.dashboard;
 import static dev.muster.manager.dashboard.ServiceFormActions.html;
 import static dev.muster.manager.dashboard.ServiceFormActions.planned;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.Outcome.Done;

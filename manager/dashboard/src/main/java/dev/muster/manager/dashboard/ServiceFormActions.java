@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.service.PreparedChange;

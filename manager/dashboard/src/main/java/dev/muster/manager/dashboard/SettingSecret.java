@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.UpdateSecretRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.rpc.RpcFailure;

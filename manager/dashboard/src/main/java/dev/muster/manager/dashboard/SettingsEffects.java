@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.Route;
-import dev.muster.api.RouteCalls;
 import dev.muster.api.RouteStatus;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.RouteCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.view.settings.CertificatesView;
 import dev.muster.manager.dashboard.view.settings.SpecForms;

@@ -1,13 +1,13 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.ListServicesRequest;
-import dev.muster.api.ReleaseCalls;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.StackHistoryRequest;
-import dev.muster.api.StackKeyCalls;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.ReleaseCalls;
+import dev.muster.api.call.StackKeyCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;

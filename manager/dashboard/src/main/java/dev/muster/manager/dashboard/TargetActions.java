@@ -2,11 +2,11 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.BackupTarget;
 import dev.muster.api.GetBackupTargetRequest;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.RemoveBackupTargetRequest;
 import dev.muster.api.SetBackupTargetRequest;
 import dev.muster.api.SetBackupTargetResponse;
-import dev.muster.api.StorageCalls;
+import dev.muster.api.call.NodeCalls;
+import dev.muster.api.call.StorageCalls;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.gate.Calls;

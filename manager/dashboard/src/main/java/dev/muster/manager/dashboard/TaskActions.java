@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ReplaceTaskRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.manager.control.gate.Calls;
 
 /** Actions on a task. One request. */

@@ -1,13 +1,13 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
-import dev.muster.api.ShownText;
 import dev.muster.api.TaskFileRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.log.LogText;
+import dev.muster.api.text.ShownText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;

@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.RemoveUserRequest;
@@ -8,6 +7,7 @@ import dev.muster.api.RequireSecondFactorRequest;
 import dev.muster.api.ResetSecondFactorRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustedKey;
+import dev.muster.api.image.SigningKeys;
 import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCluster;
 import dev.muster.rpc.UserRole;

@@ -1,9 +1,9 @@
 package dev.muster.api.check;
 
 import dev.muster.api.AddressSpec;
-import dev.muster.api.Ipv6Subnet;
-import dev.muster.api.ShownText;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
+import dev.muster.api.text.ShownText;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;

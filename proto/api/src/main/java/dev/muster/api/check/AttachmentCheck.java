@@ -1,8 +1,8 @@
 package dev.muster.api.check;
 
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.muster.api.check;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package dev.muster.api.check;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.FileTarget;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Mount;
 import dev.muster.api.SecretReference;
 import dev.muster.api.container.HealthTests;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.volume.ClusterVolumes;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.HashMap;

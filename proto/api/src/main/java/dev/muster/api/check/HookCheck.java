@@ -2,9 +2,9 @@ package dev.muster.api.check;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Hook;
-import dev.muster.api.Hooks;
-import dev.muster.api.ImageReference;
 import dev.muster.api.container.ContainerRules;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Hooks;
 import java.time.Duration;
 import java.util.Optional;
 

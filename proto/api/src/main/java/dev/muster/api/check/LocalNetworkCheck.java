@@ -1,11 +1,11 @@
 package dev.muster.api.check;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
-import dev.muster.api.NetworkDriver;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.NetworkFeatures;
+import dev.muster.api.network.Subnet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

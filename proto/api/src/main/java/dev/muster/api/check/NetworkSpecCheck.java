@@ -1,16 +1,16 @@
 package dev.muster.api.check;
 
-import static dev.muster.api.NetworkFeatures.MTU;
+import static dev.muster.api.network.NetworkFeatures.MTU;
 
-import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Names;
-import dev.muster.api.NetworkDriver;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.NetworkFeatures;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.network.Subnet;
 import dev.muster.rpc.RpcCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDevice;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.muster.api.container;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Ulimit;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

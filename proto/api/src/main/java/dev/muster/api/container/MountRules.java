@@ -1,10 +1,10 @@
 package dev.muster.api.container;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.text.LetterCase;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.muster.api.container;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.Map;
 
 /** Signals by name or number, as Docker takes them: SIGTERM, term, 15, SIGRTMIN+3. Numbers are Linux's. */

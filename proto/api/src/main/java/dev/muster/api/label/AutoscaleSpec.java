@@ -3,9 +3,9 @@ package dev.muster.api.label;
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.service.Replicas;
 import java.util.Optional;
 import java.util.stream.Stream;
 

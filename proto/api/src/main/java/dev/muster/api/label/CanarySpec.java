@@ -2,17 +2,17 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.PublishMode;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.text.SyntaxFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;

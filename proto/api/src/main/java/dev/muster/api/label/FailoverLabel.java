@@ -3,10 +3,10 @@ package dev.muster.api.label;
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.service.Replicas;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -3,8 +3,8 @@ package dev.muster.api.label;
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageReference;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.muster.api.label;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.call.ControlCalls;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.rpc.UserRole;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.muster.api.label;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
-import dev.muster.api.Spelling;
+import dev.muster.api.image.ImageBuilds;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.text.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,10 +4,10 @@ import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.text.ShownText;
 import java.util.Optional;
 
 /** The labels that the scheduler reads. */

@@ -3,12 +3,12 @@ package dev.muster.api.label;
 import static dev.muster.api.label.ValueType.invalid;
 
 import dev.muster.api.Durations;
-import dev.muster.api.Ipv6Subnet;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Route;
-import dev.muster.api.RouteSyntax;
-import dev.muster.api.Subnet;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.RouteSyntax;
+import dev.muster.api.network.Subnet;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.net.IDN;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.muster.api.label;
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.service.Replicas;
 import java.util.Optional;
 
 /** What happens to a task whose health check fails. The service's current value applies to all its tasks. */

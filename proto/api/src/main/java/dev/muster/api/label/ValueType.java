@@ -1,8 +1,8 @@
 package dev.muster.api.label;
 
 import dev.muster.api.Durations;
-import dev.muster.api.ShownText;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.ShownText;
+import dev.muster.api.text.SyntaxFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.muster.api.log;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.muster.api.template;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Hook;
-import dev.muster.api.Hooks;
 import dev.muster.api.Mount;
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.service.Hooks;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;

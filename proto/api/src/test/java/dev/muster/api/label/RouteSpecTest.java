@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Route;
-import dev.muster.api.RouteSyntax;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.network.RouteSyntax;
+import dev.muster.api.text.SyntaxFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

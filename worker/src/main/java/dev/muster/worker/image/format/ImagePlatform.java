@@ -1,7 +1,7 @@
 package dev.muster.worker.image.format;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Platform;
+import dev.muster.api.text.LetterCase;
 
 /**
  * The platform of an image, with containerd's names: for example amd64 for x86_64. A variant that every processor of

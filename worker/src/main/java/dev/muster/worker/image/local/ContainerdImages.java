@@ -1,7 +1,7 @@
 package dev.muster.worker.image.local;
 
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ClusterImages;

@@ -3,7 +3,7 @@ package dev.muster.worker.image.local;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.oci.ArchiveReader;
 import dev.muster.oci.MediaTypes;
 import dev.muster.tar.TarEntry;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Digests;
-import dev.muster.api.ExposedPorts;
+import dev.muster.api.container.ExposedPorts;
 import dev.muster.containerd.diff.DiffRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.oci.MediaTypes;

@@ -1,6 +1,6 @@
 package dev.muster.worker.image.local;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;

@@ -1,6 +1,6 @@
 package dev.muster.worker.image.local;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageFailure;

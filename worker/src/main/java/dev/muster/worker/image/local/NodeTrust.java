@@ -1,9 +1,9 @@
 package dev.muster.worker.image.local;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.TrustRule;
-import dev.muster.api.TrustRules;
 import dev.muster.api.VerifiedSignature;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.TrustRules;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;

@@ -1,8 +1,8 @@
 package dev.muster.worker.image.local;
 
-import dev.muster.api.Architectures;
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;

@@ -1,7 +1,7 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImagePlatform;
 import dev.muster.worker.image.format.IndexSearch;

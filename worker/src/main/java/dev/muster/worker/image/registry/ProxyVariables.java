@@ -1,6 +1,6 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.dial.HttpProxy;
 import dev.muster.worker.image.ImageFailure;
 import java.net.InetAddress;

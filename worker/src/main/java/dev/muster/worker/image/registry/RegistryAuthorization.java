@@ -2,7 +2,7 @@ package dev.muster.worker.image.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.dial.HttpDialer;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.dial.HttpDialer;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.registry.RegistryEndpoint.TlsSettings;

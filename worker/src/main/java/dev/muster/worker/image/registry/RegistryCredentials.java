@@ -2,8 +2,8 @@ package dev.muster.worker.image.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.api.ImageReference;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.worker.image.ImageFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.muster.api.Durations;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.dial.HttpDialer;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.registry.RegistryEndpoint.Capability;

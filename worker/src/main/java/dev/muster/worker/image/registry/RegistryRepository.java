@@ -1,9 +1,9 @@
 package dev.muster.worker.image.registry;
 
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.RegistryNames;
+import dev.muster.api.text.LetterCase;
 import dev.muster.host.Backoff;
 import dev.muster.host.DurationText;
 import dev.muster.oci.MediaTypes;

@@ -1,6 +1,6 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.dial.HttpProxy;
 import dev.muster.worker.image.ImageFailure;
 import java.net.InetAddress;

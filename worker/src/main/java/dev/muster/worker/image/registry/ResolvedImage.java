@@ -1,7 +1,7 @@
 package dev.muster.worker.image.registry;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
+import dev.muster.api.image.ImageReference;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.muster.worker.image.signature;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.TrustRules;
 import dev.muster.api.TrustedKey;
 import dev.muster.api.VerifiedSignature;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.TrustRules;
 import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.registry.RegistryClient;

@@ -2,8 +2,8 @@ package dev.muster.worker.image.signature;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustedKey;
+import dev.muster.api.image.SigningKeys;
 import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;

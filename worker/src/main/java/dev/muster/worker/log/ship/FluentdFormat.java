@@ -2,7 +2,7 @@ package dev.muster.worker.log.ship;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,7 +1,7 @@
 package dev.muster.worker.log.ship;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

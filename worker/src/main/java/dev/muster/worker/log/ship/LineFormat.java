@@ -1,6 +1,6 @@
 package dev.muster.worker.log.ship;
 
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package dev.muster.worker.log.ship;
 
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,7 +1,7 @@
 package dev.muster.worker.log.ship;
 
-import dev.muster.api.LogTarget;
-import dev.muster.api.LogTarget.Transport;
+import dev.muster.api.log.LogTarget;
+import dev.muster.api.log.LogTarget.Transport;
 import dev.muster.dial.HostAuthorities;
 import dev.muster.pki.Pem;
 import io.netty.bootstrap.Bootstrap;

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
-import dev.muster.api.ContainerIds;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.kernel.KernelFiles;
 import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.RuntimeFailure;

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import dev.muster.worker.runtime.oci.HostFeatures;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package dev.muster.worker.runtime.oci;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Ulimit;
 import dev.muster.api.container.KernelRules;
+import dev.muster.api.text.LetterCase;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.math.BigInteger;
 import java.util.List;

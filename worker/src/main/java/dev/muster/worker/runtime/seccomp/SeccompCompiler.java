@@ -1,7 +1,7 @@
 package dev.muster.worker.runtime.seccomp;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.seccomp.Libseccomp.Condition;
 import java.nio.ByteBuffer;

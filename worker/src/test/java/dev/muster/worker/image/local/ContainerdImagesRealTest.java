@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;

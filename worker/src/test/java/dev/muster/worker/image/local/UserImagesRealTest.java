@@ -3,8 +3,8 @@ package dev.muster.worker.image.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress;

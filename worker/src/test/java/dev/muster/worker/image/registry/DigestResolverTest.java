@@ -5,8 +5,8 @@ import static dev.muster.worker.image.registry.ScriptedRegistry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
+import dev.muster.api.image.ImageReference;
 import dev.muster.oci.MediaTypes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Digests;
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.TestRegistry;

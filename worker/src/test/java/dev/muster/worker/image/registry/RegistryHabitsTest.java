@@ -4,7 +4,7 @@ import static dev.muster.worker.image.registry.ScriptedRegistry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.ImageReference;
+import dev.muster.api.image.ImageReference;
 import dev.muster.oci.MediaTypes;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.image.format.Document;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustRule;
 import dev.muster.api.TrustedKey;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.SigningKeys;
 import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;

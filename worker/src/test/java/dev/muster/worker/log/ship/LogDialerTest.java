@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.LogTarget;
+import dev.muster.api.log.LogTarget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

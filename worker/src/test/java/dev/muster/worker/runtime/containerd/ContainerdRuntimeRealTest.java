@@ -3,11 +3,11 @@ package dev.muster.worker.runtime.containerd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
 import dev.muster.api.Privileges;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Ulimit;
+import dev.muster.api.image.ImageReference;
 import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
-import dev.muster.api.Architectures;
+import dev.muster.api.image.Architectures;
 import dev.muster.host.SearchPath;
 import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.image.TestImage;

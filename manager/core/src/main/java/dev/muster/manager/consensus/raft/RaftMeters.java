@@ -1,6 +1,6 @@
 package dev.muster.manager.consensus.raft;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.metrics.Histograms;
 import io.micrometer.core.instrument.Counter;

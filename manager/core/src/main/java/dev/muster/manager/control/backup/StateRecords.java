@@ -3,7 +3,7 @@ package dev.muster.manager.control.backup;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.SavedState;
-import dev.muster.api.StorageFailures;
+import dev.muster.api.volume.StorageFailures;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;

@@ -1,13 +1,13 @@
 package dev.muster.manager.control.container;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
-import dev.muster.api.TaskStates;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.node.NodeItems;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.muster.manager.control.container;
 
 import com.google.protobuf.Empty;
 import dev.muster.api.Node;
-import dev.muster.api.ShownText;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.util.HashMap;

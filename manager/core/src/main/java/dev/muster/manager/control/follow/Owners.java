@@ -2,11 +2,11 @@ package dev.muster.manager.control.follow;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.Timestamps;
 import dev.muster.api.User;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;

@@ -2,10 +2,10 @@ package dev.muster.manager.control.follow;
 
 import dev.muster.api.DeployedCommit;
 import dev.muster.api.FollowedStack;
-import dev.muster.api.ImageBuilds;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.control.request.SpecHashes;
 import dev.muster.manager.control.request.StackCheck;

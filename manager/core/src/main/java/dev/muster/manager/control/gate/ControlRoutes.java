@@ -1,10 +1,10 @@
 package dev.muster.manager.control.gate;
 
 import com.google.protobuf.Message;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
 import dev.muster.manager.control.Control;

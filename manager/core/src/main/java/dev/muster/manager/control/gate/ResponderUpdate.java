@@ -2,9 +2,9 @@ package dev.muster.manager.control.gate;
 
 import dev.muster.api.FieldChange;
 import dev.muster.api.GetServiceRequest;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.service.Replicas;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;

@@ -3,7 +3,7 @@ package dev.muster.manager.control.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.Durations;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.DurationText;
 import dev.muster.host.MemoryDirectory;

@@ -1,10 +1,10 @@
 package dev.muster.manager.control.image;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
 import dev.muster.api.SharedImage;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

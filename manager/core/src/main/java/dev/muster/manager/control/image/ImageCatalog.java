@@ -1,13 +1,13 @@
 package dev.muster.manager.control.image;
 
 import dev.muster.api.Blob;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListSharedImagesResponse;
 import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.api.UnshareImageResponse;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,10 +1,10 @@
 package dev.muster.manager.control.image;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ImageReference;
 import dev.muster.api.SharedImage;
 import dev.muster.api.TrustRule;
-import dev.muster.api.TrustRules;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.TrustRules;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.state.ClusterState;

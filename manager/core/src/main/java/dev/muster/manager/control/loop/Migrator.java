@@ -1,7 +1,7 @@
 package dev.muster.manager.control.loop;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Migration;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.control.migration.MigrationSteps;
 import dev.muster.manager.control.migration.SwarmWatch;
 import dev.muster.manager.control.request.Transactions;

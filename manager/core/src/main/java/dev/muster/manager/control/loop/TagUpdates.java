@@ -1,12 +1,12 @@
 package dev.muster.manager.control.loop;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.FollowSpec;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImagePins;

@@ -2,11 +2,11 @@ package dev.muster.manager.control.migration;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.GroupPlan;
-import dev.muster.api.ImageReference;
 import dev.muster.api.MigratedService;
 import dev.muster.api.Names;
-import dev.muster.api.NestedMounts;
 import dev.muster.api.container.SwarmMarks;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.control.service.KeptMounts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;

@@ -1,10 +1,10 @@
 package dev.muster.manager.control.migration;
 
-import dev.muster.api.LogSettings;
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Ulimit;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.log.LogSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;

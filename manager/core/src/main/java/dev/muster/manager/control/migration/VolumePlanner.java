@@ -8,7 +8,7 @@ import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.SizeText;
 import dev.muster.manager.control.service.SwarmMounts;
 import dev.muster.manager.orchestrator.slot.SlotTasks;

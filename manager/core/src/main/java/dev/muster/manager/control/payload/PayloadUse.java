@@ -1,9 +1,9 @@
 package dev.muster.manager.control.payload;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.PayloadUsers;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;

@@ -1,7 +1,7 @@
 package dev.muster.manager.control.request;
 
 import dev.muster.api.Filter;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,12 +3,12 @@ package dev.muster.manager.control.request;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.FollowedStack;
-import dev.muster.api.ImageBuilds;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.manager.state.settings.ClusterSettings;
 
 /** Objects as they may be shown: without secrets' data, registry credentials, keys and the label for an image's id. Pure. */

@@ -1,13 +1,13 @@
 package dev.muster.manager.control.request;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TrustRule;
-import dev.muster.api.TrustRules;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.image.TrustRules;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.image.registry.Signatures.Answer;
 import dev.muster.manager.image.registry.Signatures.Question;

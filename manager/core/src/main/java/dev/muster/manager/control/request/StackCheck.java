@@ -1,9 +1,9 @@
 package dev.muster.manager.control.request;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StackSpec;
 import dev.muster.api.check.StackSpecCheck;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.function.Predicate;

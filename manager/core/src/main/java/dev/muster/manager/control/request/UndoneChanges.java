@@ -1,14 +1,14 @@
 package dev.muster.manager.control.request;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.Hooks;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.FollowSpec;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FollowedStacks;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Names;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.revision.CanaryTrial;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Placement;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ConstraintSyntax;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.state.ClusterState;

@@ -1,13 +1,13 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageBuilds;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ClusterState;

@@ -1,8 +1,8 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Hook;
-import dev.muster.api.Hooks;
-import dev.muster.api.ImageReference;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Hooks;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 

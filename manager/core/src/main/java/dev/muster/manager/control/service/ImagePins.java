@@ -1,11 +1,11 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Hooks;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageBuilds;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Hooks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Refused;

@@ -2,11 +2,11 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Actor;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
-import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;

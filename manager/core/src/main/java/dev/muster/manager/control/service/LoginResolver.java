@@ -1,7 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Proposer;

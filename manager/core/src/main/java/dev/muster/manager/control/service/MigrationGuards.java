@@ -1,11 +1,11 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Migration;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.HomeVolumes;

@@ -1,16 +1,16 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.ConfigReference;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
-import dev.muster.api.NestedMounts;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.service.revision.SpecChange;

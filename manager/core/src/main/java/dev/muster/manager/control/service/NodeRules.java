@@ -2,12 +2,12 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.LogSettings;
 import dev.muster.api.Names;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.ContainerRules;
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.log.LogSettings;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.PayloadTemplates;
 import dev.muster.api.template.Placeholders;

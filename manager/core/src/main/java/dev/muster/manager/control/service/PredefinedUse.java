@@ -1,7 +1,7 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 

@@ -2,14 +2,14 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.FieldChange;
-import dev.muster.api.Hooks;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.Hooks;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.consequence.TaskTurnovers;
 import dev.muster.manager.control.request.ChangeReport;

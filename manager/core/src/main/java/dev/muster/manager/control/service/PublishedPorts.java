@@ -1,13 +1,13 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.EndpointSpec;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;

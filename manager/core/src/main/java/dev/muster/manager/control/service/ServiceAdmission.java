@@ -1,10 +1,8 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskStates;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.Labels;
@@ -12,6 +10,8 @@ import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.Schedule;

@@ -1,16 +1,16 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Names;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.CsiLabel;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.UnenforcedLimits;
 import dev.muster.manager.service.volume.ReplicaIdentity;

@@ -2,12 +2,12 @@ package dev.muster.manager.control.service;
 
 import dev.muster.api.Annotations;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;

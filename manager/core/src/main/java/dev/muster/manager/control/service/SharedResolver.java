@@ -1,11 +1,11 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.LetterCase;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.Timestamps;
 import dev.muster.api.TrustRule;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.LetterCase;
 import dev.muster.host.DurationText;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;

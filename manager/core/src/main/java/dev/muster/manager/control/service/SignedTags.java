@@ -1,7 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.TrustRule;
-import dev.muster.api.TrustRules;
+import dev.muster.api.image.TrustRules;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import java.util.Optional;

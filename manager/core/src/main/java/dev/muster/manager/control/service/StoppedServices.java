@@ -1,14 +1,14 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -3,7 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.Filter;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.revision.Dirtiness;

@@ -1,10 +1,10 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Replicas;
 import dev.muster.host.SizeText;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;

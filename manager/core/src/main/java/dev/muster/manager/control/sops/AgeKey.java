@@ -3,7 +3,7 @@ package dev.muster.manager.control.sops;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -2,11 +2,11 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.AuditEntry;
-import dev.muster.api.ImageBuilds;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.HookImages;
 import dev.muster.manager.state.ClusterState;

@@ -1,14 +1,14 @@
 package dev.muster.manager.control.stack;
 
 import dev.muster.api.DeployedService;
-import dev.muster.api.Hooks;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.JobRuns;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.List;

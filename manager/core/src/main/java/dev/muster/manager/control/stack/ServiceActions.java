@@ -2,10 +2,10 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.consequence.TaskTurnovers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.difference.Differences;

@@ -2,10 +2,10 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
-import dev.muster.api.ImageBuilds;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageBuilds;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.HookImages;

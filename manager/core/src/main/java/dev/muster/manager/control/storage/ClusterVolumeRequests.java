@@ -3,7 +3,6 @@ package dev.muster.manager.control.storage;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.ClusterVolumeResponse;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CreateClusterVolumeRequest;
 import dev.muster.api.CsiStep;
 import dev.muster.api.CsiWork;
@@ -15,6 +14,7 @@ import dev.muster.api.Names;
 import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateClusterVolumeRequest;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.service.placement.HostAnswers;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The {@link dev.muster.api.ClusterVolumeCalls}. They only record what is wanted; the leader's loop goes on with it. */
+/** The {@link dev.muster.api.call.ClusterVolumeCalls}. They only record what is wanted; the leader's loop goes on with it. */
 public final class ClusterVolumeRequests {
     private final Transactions transactions;
 

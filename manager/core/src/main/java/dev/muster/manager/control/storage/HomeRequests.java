@@ -3,12 +3,12 @@ package dev.muster.manager.control.storage;
 import static dev.muster.manager.control.storage.NewOperations.refusal;
 
 import dev.muster.api.AdoptVolumeRequest;
-import dev.muster.api.DataCheck;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;

@@ -2,10 +2,10 @@ package dev.muster.manager.control.storage;
 
 import dev.muster.api.NodeState;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.HostAnswers;

@@ -2,14 +2,14 @@ package dev.muster.manager.control.storage;
 
 import static dev.muster.manager.control.storage.NewOperations.refusal;
 
-import dev.muster.api.DataCheck;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;

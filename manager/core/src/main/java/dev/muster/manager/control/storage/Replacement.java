@@ -3,12 +3,12 @@ package dev.muster.manager.control.storage;
 import static dev.muster.manager.control.storage.NewOperations.refusal;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.DataCheck;
-import dev.muster.api.LetterCase;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.DurationText;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;

@@ -16,9 +16,9 @@ import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.SpreadVolumesRequest;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
@@ -47,7 +47,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The {@link dev.muster.api.StorageCalls} about volumes. A call only begins an operation; the leader's loops go on with it. */
+/** The {@link dev.muster.api.call.StorageCalls} about volumes. A call only begins an operation; the leader's loops go on with it. */
 public final class VolumeOperations {
     /** After the restore of a cluster, its lost nodes count as down within this time. */
     private static final Duration UNDECIDED = Duration.ofSeconds(40);

@@ -1,8 +1,8 @@
 package dev.muster.manager.image.registry;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.TrustRule;
 import dev.muster.api.VerifiedSignature;
+import dev.muster.api.image.ImageReference;
 import java.util.List;
 import java.util.Optional;
 

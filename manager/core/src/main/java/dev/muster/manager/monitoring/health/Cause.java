@@ -1,10 +1,10 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Explained;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.ShownText;
 import dev.muster.api.Task;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.text.Words;
 import java.util.regex.Pattern;
 

@@ -1,17 +1,17 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.ApiClient;
-import dev.muster.api.ClockOffsets;
 import dev.muster.api.Durations;
-import dev.muster.api.Expiry;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.RootCa;
-import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Validity;
+import dev.muster.api.node.ClockOffsets;
+import dev.muster.api.node.Expiry;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

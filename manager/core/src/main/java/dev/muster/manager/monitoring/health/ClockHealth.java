@@ -1,9 +1,9 @@
 package dev.muster.manager.monitoring.health;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.ClockOffsets;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Node;
+import dev.muster.api.node.ClockOffsets;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.List;

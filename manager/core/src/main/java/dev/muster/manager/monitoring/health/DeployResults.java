@@ -1,20 +1,20 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.AuditText;
-import dev.muster.api.Canaries;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedService;
 import dev.muster.api.DeployedServiceOrBuilder;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.RejectedRevision;
 import dev.muster.api.Service;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.PreStarts;

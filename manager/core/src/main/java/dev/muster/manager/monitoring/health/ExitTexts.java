@@ -1,11 +1,11 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.service.Hooks;
 import dev.muster.host.SizeText;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;

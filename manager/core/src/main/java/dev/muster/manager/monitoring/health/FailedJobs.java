@@ -2,9 +2,9 @@ package dev.muster.manager.monitoring.health;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.JobRuns;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.muster.manager.monitoring.health;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 
 /** A state shown as a shape and a colour, always with a word beside it. */
 public enum Mark {

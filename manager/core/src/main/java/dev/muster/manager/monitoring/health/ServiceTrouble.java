@@ -1,19 +1,19 @@
 package dev.muster.manager.monitoring.health;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.Canaries;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.FollowSpec;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;

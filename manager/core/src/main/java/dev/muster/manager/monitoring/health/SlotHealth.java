@@ -1,13 +1,13 @@
 package dev.muster.manager.monitoring.health;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.host.DurationText;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;

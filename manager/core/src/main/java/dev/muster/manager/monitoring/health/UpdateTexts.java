@@ -2,7 +2,7 @@ package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.ReleaseText;
+import dev.muster.api.service.ReleaseText;
 import dev.muster.manager.state.ClusterState;
 
 /** The messages of updates, in an operator's words. Pure. */

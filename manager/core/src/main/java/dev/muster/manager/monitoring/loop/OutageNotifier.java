@@ -2,7 +2,7 @@ package dev.muster.manager.monitoring.loop;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.Secret;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.ClusterSettings;

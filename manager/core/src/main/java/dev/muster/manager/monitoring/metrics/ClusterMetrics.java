@@ -1,15 +1,15 @@
 package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.ClusterVolumes;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;

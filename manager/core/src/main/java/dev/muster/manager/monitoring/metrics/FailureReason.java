@@ -1,10 +1,10 @@
 package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.api.Explained;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;

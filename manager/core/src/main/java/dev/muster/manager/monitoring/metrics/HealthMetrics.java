@@ -1,6 +1,6 @@
 package dev.muster.manager.monitoring.metrics;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.metrics.Families;

@@ -1,9 +1,9 @@
 package dev.muster.manager.monitoring.metrics;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Route;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.Timestamps;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.route.VirtualHosts;

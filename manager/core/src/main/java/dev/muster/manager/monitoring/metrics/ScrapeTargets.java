@@ -1,15 +1,15 @@
 package dev.muster.manager.monitoring.metrics;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.muster.api.Hooks;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
 import dev.muster.manager.state.StackDeploys;

@@ -1,14 +1,14 @@
 package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.api.Explained;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import dev.muster.metrics.Families;

@@ -2,9 +2,9 @@ package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
-import dev.muster.api.LetterCase;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumePolicies;

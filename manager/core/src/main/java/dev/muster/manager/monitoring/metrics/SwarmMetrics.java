@@ -1,9 +1,9 @@
 package dev.muster.manager.monitoring.metrics;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.metrics.Families;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.muster.manager.monitoring.notify;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.dial.HostAuthorities;
 import dev.muster.manager.monitoring.notify.Webhooks.Failure;
 import jakarta.mail.AuthenticationFailedException;

@@ -2,7 +2,7 @@ package dev.muster.manager.monitoring.notify;
 
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Secret;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.RouteSecrets;
 import java.util.Optional;

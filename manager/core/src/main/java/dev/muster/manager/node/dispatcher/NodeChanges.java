@@ -6,7 +6,7 @@ import dev.muster.api.Node;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ClusterState;

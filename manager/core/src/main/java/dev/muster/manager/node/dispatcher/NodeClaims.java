@@ -1,10 +1,10 @@
 package dev.muster.manager.node.dispatcher;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeState;
 import dev.muster.api.TunnelKey;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
 import java.net.InetAddress;
 import java.time.Instant;

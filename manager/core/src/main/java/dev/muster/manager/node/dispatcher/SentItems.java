@@ -3,7 +3,7 @@ package dev.muster.manager.node.dispatcher;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.muster.manager.node.dispatcher;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;

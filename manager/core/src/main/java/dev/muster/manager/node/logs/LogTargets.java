@@ -1,8 +1,8 @@
 package dev.muster.manager.node.logs;
 
 import dev.muster.api.LogSelector;
-import dev.muster.api.TaskStates;
 import dev.muster.api.log.LogOrder;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.muster.manager.node.usage;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryTraffic;
 import dev.muster.api.RouteTraffic;
 import dev.muster.api.Service;
+import dev.muster.api.service.Canaries;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;

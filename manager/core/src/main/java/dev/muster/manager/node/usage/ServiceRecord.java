@@ -1,9 +1,9 @@
 package dev.muster.manager.node.usage;
 
 import dev.muster.api.Latencies;
-import dev.muster.api.LatencyHistogram;
 import dev.muster.api.RouteTraffic;
 import dev.muster.api.ServiceSteps;
+import dev.muster.api.service.LatencyHistogram;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

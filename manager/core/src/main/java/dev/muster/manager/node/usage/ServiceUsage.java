@@ -1,7 +1,7 @@
 package dev.muster.manager.node.usage;
 
-import dev.muster.api.LatencyHistogram;
 import dev.muster.api.ServiceSteps;
+import dev.muster.api.service.LatencyHistogram;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package dev.muster.manager.node.usage;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;

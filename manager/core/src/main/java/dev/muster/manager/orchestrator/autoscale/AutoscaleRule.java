@@ -1,13 +1,13 @@
 package dev.muster.manager.orchestrator.autoscale;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.state.ClusterState;
 import java.math.BigDecimal;

@@ -2,11 +2,11 @@ package dev.muster.manager.orchestrator.autoscale;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Replicas;
 import dev.muster.api.Scaling;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.node.usage.UsageStore;

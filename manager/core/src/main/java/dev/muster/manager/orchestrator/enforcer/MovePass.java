@@ -1,6 +1,5 @@
 package dev.muster.manager.orchestrator.enforcer;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
@@ -8,10 +7,11 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;

@@ -2,7 +2,7 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.SlotTasks;

@@ -1,8 +1,8 @@
 package dev.muster.manager.orchestrator.hook;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
+import dev.muster.api.service.Hooks;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;

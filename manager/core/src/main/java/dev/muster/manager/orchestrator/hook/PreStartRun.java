@@ -1,19 +1,19 @@
 package dev.muster.manager.orchestrator.hook;
 
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.host.DurationText;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.loop.Decision;

@@ -1,11 +1,11 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.JobRuns;
-import dev.muster.api.KeptRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.KeptRuns;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,7 +1,7 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.JobRuns;
+import dev.muster.api.service.JobRuns;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.GlobalSlot;

@@ -1,10 +1,10 @@
 package dev.muster.manager.orchestrator.job;
 
-import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;

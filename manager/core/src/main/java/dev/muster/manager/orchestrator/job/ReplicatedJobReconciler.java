@@ -1,9 +1,9 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.JobRuns;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;

@@ -2,12 +2,12 @@ package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.GlobalNodes;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;

@@ -2,13 +2,13 @@ package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.ScheduleOptions;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.DurationText;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;

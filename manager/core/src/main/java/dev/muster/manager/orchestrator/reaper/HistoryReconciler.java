@@ -2,12 +2,12 @@ package dev.muster.manager.orchestrator.reaper;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;

@@ -1,10 +1,10 @@
 package dev.muster.manager.orchestrator.replicated;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;

@@ -2,7 +2,7 @@ package dev.muster.manager.orchestrator.replicated;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.util.ArrayList;
 import java.util.Comparator;

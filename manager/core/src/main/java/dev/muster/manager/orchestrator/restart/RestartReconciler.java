@@ -1,14 +1,14 @@
 package dev.muster.manager.orchestrator.restart;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.ChangeSet;
-import dev.muster.api.JobRuns;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.GlobalNodes;

@@ -1,12 +1,12 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.label.CsiLabel;
+import dev.muster.api.service.JobRuns;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;

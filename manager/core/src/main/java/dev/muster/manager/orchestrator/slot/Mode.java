@@ -1,8 +1,8 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.Touched;

@@ -1,15 +1,15 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.ContainerIds;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskLease;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;

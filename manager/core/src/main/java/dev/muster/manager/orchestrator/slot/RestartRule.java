@@ -2,13 +2,13 @@ package dev.muster.manager.orchestrator.slot;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Durations;
-import dev.muster.api.JobRuns;
 import dev.muster.api.RestartHistory;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.JobRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

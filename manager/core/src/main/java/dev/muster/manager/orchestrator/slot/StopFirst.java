@@ -1,11 +1,11 @@
 package dev.muster.manager.orchestrator.slot;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 

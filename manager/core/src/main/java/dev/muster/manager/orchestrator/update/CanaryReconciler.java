@@ -1,12 +1,12 @@
 package dev.muster.manager.orchestrator.update;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.PassLimit;

@@ -1,6 +1,5 @@
 package dev.muster.manager.orchestrator.update;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.CanaryStatus;
 import dev.muster.api.Explained;
@@ -8,12 +7,13 @@ import dev.muster.api.Listening;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.host.DurationText;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.loop.Decision;

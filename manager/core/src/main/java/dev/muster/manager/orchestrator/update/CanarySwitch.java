@@ -1,11 +1,11 @@
 package dev.muster.manager.orchestrator.update;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,10 +1,10 @@
 package dev.muster.manager.orchestrator.update;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;

@@ -3,7 +3,7 @@ package dev.muster.manager.orchestrator.update;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.service.dependency.Dependencies;

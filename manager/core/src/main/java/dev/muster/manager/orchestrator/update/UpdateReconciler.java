@@ -4,7 +4,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.CertificateIssuer;
 import dev.muster.api.HostCertificate;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.dial.HostAuthorities;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.ExternalAccount;

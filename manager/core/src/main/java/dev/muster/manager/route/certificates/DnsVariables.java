@@ -2,7 +2,7 @@ package dev.muster.manager.route.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Comparator;

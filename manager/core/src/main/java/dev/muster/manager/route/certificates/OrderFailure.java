@@ -1,6 +1,6 @@
 package dev.muster.manager.route.certificates;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import java.time.Instant;
 
 /** Why an attempt brought no certificate. The message is one line for users. */

@@ -2,13 +2,13 @@ package dev.muster.manager.security.ca;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.ClockOffset;
-import dev.muster.api.ClockOffsets;
 import dev.muster.api.Durations;
 import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.ReadClockResponse;
 import dev.muster.api.ReportClockResponse;
 import dev.muster.api.SignedRequest;
 import dev.muster.api.Timestamps;
+import dev.muster.api.node.ClockOffsets;
 import dev.muster.manager.state.NodeRenewal;
 import dev.muster.manager.state.write.Writer;
 import io.grpc.Status;

@@ -2,9 +2,9 @@ package dev.muster.manager.security.login;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Digests;
-import dev.muster.api.LetterCase;
 import dev.muster.api.SecondFactor;
 import dev.muster.api.Timestamps;
+import dev.muster.api.text.LetterCase;
 import dev.muster.host.Backoff;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

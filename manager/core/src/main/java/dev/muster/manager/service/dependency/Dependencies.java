@@ -1,20 +1,20 @@
 package dev.muster.manager.service.dependency;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Dependency;
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.PreStarts;

@@ -1,11 +1,11 @@
 package dev.muster.manager.service.dependency;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
-import dev.muster.api.TaskStates;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.revision.PreStarts;
 import dev.muster.manager.state.ClusterState;

@@ -1,10 +1,10 @@
 package dev.muster.manager.service.disruption;
 
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskTimes;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;

@@ -1,13 +1,13 @@
 package dev.muster.manager.service.fit;
 
 import dev.muster.api.GenericResource;
-import dev.muster.api.Hooks;
 import dev.muster.api.Node;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.FreeResources;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeLoad;

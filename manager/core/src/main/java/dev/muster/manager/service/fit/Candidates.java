@@ -1,8 +1,8 @@
 package dev.muster.manager.service.fit;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;

@@ -2,11 +2,11 @@ package dev.muster.manager.service.fit;
 
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.ClusterVolumeSpec;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeUsers;
 import dev.muster.manager.state.ChangeSetBuilder;

@@ -1,17 +1,17 @@
 package dev.muster.manager.service.fit;
 
 import dev.muster.api.GenericResource;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.Platform;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
-import dev.muster.api.ShownText;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.ShownText;
 import dev.muster.host.SizeText;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;

@@ -2,9 +2,9 @@ package dev.muster.manager.service.fit;
 
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.VolumeUsers;

@@ -1,11 +1,11 @@
 package dev.muster.manager.service.fit;
 
 import dev.muster.api.Explained;
-import dev.muster.api.Hooks;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.util.Collections;

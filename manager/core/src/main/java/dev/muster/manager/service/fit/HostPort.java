@@ -1,7 +1,7 @@
 package dev.muster.manager.service.fit;
 
-import dev.muster.api.PortAddresses;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.network.PortAddresses;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,17 +1,17 @@
 package dev.muster.manager.service.fit;
 
-import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
 import dev.muster.api.TaskLease;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Volume;
 import dev.muster.api.container.DeviceNames;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.fit.KeptPlace.Claim;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;

@@ -1,16 +1,16 @@
 package dev.muster.manager.service.fit;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.container.DeviceNames;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;

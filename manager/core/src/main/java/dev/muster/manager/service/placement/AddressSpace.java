@@ -2,8 +2,8 @@ package dev.muster.manager.service.placement;
 
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
-import dev.muster.api.Subnet;
 import dev.muster.api.SubnetUse;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.NetworkUse;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.Architectures;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.check.ConstraintSyntax;
+import dev.muster.api.image.Architectures;
+import dev.muster.api.text.LetterCase;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Node;
-import dev.muster.api.Subnet;
+import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.DualStack;
-import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
+import dev.muster.api.network.DualStack;
+import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.manager.state.ClusterState;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.Architectures;
 import dev.muster.api.Node;
 import dev.muster.api.Platform;
+import dev.muster.api.image.Architectures;
 import java.util.List;
 import java.util.stream.Stream;
 

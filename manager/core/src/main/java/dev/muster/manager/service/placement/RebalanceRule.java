@@ -1,13 +1,13 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.RebalanceStatus;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.label.PlacementLabels;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;

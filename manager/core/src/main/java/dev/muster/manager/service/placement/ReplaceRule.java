@@ -1,8 +1,8 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.Replicas;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.util.Optional;

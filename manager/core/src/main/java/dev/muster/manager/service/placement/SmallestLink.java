@@ -1,10 +1,10 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.NetworkDriver;
-import dev.muster.api.NetworkMtu;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.NodeState;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.NetworkMtu;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.util.Optional;

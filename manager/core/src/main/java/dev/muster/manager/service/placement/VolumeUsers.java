@@ -1,13 +1,13 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.ClusterVolume;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiDriver;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import java.util.Collection;

@@ -1,13 +1,13 @@
 package dev.muster.manager.service.revision;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryStatus;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
 import java.time.Instant;
 import java.util.Optional;
 

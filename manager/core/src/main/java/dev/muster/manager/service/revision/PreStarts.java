@@ -1,12 +1,12 @@
 package dev.muster.manager.service.revision;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.PreStartStatus.State;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
 import java.util.LinkedHashSet;
 

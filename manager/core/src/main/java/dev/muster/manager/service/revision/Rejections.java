@@ -1,11 +1,11 @@
 package dev.muster.manager.service.revision;
 
 import dev.muster.api.AuditText;
-import dev.muster.api.Canaries;
 import dev.muster.api.Explained;
 import dev.muster.api.RejectedRevision;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,8 +2,6 @@ package dev.muster.manager.service.schedule;
 
 import dev.muster.api.AuditText;
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
-import dev.muster.api.KeptRuns;
 import dev.muster.api.ScheduleStatus;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -11,6 +9,8 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.ValueType;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.KeptRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

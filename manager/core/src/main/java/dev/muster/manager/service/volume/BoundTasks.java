@@ -9,7 +9,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

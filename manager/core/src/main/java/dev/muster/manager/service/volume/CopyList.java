@@ -1,6 +1,5 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
@@ -8,11 +7,12 @@ import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeOrBuilder;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

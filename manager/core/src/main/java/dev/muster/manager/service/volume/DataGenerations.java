@@ -1,10 +1,10 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeOrBuilder;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Collection;

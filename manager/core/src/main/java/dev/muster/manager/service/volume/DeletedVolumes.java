@@ -1,8 +1,8 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.StandbyCopy;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 import java.util.stream.Stream;

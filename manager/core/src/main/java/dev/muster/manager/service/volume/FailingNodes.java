@@ -1,8 +1,8 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.NodeProblem;
-import dev.muster.api.ShownText;
 import dev.muster.api.Volume;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;

@@ -2,7 +2,6 @@ package dev.muster.manager.service.volume;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -10,6 +9,7 @@ import dev.muster.api.Volume;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.service.Replicas;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
 import dev.muster.manager.state.ClusterState;

@@ -1,20 +1,20 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiWork;
 import dev.muster.api.GuardReport;
 import dev.muster.api.LeaseGrant;
 import dev.muster.api.LeaseReport;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Witness;
 import dev.muster.api.WitnessList;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collections;

@@ -2,14 +2,14 @@ package dev.muster.manager.service.volume;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StandbyCopy;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeBackup;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeOrBuilder;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.Explained;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeOrBuilder;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.DataCheck;
 import dev.muster.api.DataVersion;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
@@ -11,6 +10,7 @@ import dev.muster.api.ReportedVolume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.container.MountRules;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;

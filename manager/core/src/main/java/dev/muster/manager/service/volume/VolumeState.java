@@ -1,10 +1,10 @@
 package dev.muster.manager.service.volume;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.Availability;
-import dev.muster.api.DataCheck;
 import dev.muster.api.ReportedVolume;
-import dev.muster.api.StorageOperations;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.DataCheck;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.HostAnswers;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeAdvice.Action;

@@ -3,9 +3,9 @@ package dev.muster.manager.state.settings;
 import dev.muster.api.HostListener;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.network.PortAddresses;
 import java.net.InetAddress;
 import java.util.List;
 

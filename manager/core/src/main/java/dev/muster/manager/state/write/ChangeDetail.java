@@ -2,7 +2,6 @@ package dev.muster.manager.state.write;
 
 import com.google.protobuf.Message;
 import dev.muster.api.ApiClient;
-import dev.muster.api.Canaries;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
@@ -14,8 +13,9 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.SharedName;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.User;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.difference.Differences;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package dev.muster.manager.storage.failover;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Durations;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ClusterVolumes;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.HomeVolumes;

@@ -1,7 +1,6 @@
 package dev.muster.manager.storage.loop;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiStep;
 import dev.muster.api.CsiWork;
 import dev.muster.api.Durations;
@@ -11,6 +10,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.placement.NodeEligibility;

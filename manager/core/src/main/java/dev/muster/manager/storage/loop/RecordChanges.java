@@ -2,8 +2,8 @@ package dev.muster.manager.storage.loop;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;

@@ -2,15 +2,15 @@ package dev.muster.manager.storage.loop;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumePolicy;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;

@@ -1,12 +1,12 @@
 package dev.muster.manager.storage.loop;
 
-import dev.muster.api.DataCheck;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.volume.HomeVolumes;

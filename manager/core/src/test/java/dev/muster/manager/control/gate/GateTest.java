@@ -2,7 +2,7 @@ package dev.muster.manager.control.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.rpc.UserRole;

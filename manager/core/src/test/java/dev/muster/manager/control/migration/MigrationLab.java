@@ -15,7 +15,7 @@ import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.simulation.Simulation;

@@ -4,7 +4,6 @@ import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.Mount;
 import dev.muster.api.PromoteServiceRequest;
@@ -14,6 +13,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.ControlFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

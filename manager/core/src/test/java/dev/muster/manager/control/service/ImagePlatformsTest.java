@@ -6,11 +6,11 @@ import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.Architectures;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.Architectures;
 import dev.muster.manager.control.ControlFixture;
 import java.util.List;
 import java.util.stream.Stream;

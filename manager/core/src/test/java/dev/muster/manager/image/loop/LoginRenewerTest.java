@@ -6,11 +6,11 @@ import static dev.muster.manager.image.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.RegistryNames;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.registry.LoginCluster;

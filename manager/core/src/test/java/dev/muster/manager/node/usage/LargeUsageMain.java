@@ -2,7 +2,6 @@ package dev.muster.manager.node.usage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.HeartbeatRequest;
-import dev.muster.api.LatencyHistogram;
 import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
@@ -12,6 +11,7 @@ import dev.muster.api.ServiceUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
+import dev.muster.api.service.LatencyHistogram;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.muster.api.ManagerStatus;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;

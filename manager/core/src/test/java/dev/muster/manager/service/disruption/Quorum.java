@@ -8,7 +8,7 @@ import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Reason;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;

@@ -4,7 +4,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import dev.muster.manager.orchestrator.slot.Mode;

@@ -1,7 +1,7 @@
 package dev.muster.manager.simulation.faults;
 
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;

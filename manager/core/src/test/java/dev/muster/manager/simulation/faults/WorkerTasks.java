@@ -5,7 +5,7 @@ import dev.muster.api.Ids;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

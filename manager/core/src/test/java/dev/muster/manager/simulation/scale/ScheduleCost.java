@@ -1,8 +1,8 @@
 package dev.muster.manager.simulation.scale;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.JobRuns;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;

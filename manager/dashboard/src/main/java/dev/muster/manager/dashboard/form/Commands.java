@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.ShellWords;
 import java.util.List;
 import java.util.regex.Pattern;

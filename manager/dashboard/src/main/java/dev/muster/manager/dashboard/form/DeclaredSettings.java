@@ -2,12 +2,12 @@ package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.LabelTopic;
 import dev.muster.api.label.Labels;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.text.LetterCase;
 import dev.muster.stack.convert.Namespace;
 import dev.muster.stack.grammar.ShellWords;
 import java.util.ArrayList;

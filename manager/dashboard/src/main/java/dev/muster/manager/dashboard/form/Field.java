@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 /**
  * One value of a {@code T}, as text.
  *
- * @param write changes nothing else; throws {@link dev.muster.api.SyntaxFailure} for a wrong text
+ * @param write changes nothing else; throws {@link dev.muster.api.text.SyntaxFailure} for a wrong text
  * @see Input
  */
 record Field<T>(

@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.FieldChange;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
+import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.text.difference.Differences;
 import dev.muster.stack.convert.Namespace;
 import java.util.List;

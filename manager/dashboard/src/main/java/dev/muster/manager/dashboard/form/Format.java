@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.ProtocolMessageEnum;
 import dev.muster.api.Durations;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;

@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.Option;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.ValueType;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.Route;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.label.RouteSpec;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.consequence.RouteAudience;
 import dev.muster.manager.dashboard.form.Table.Column;
 import dev.muster.manager.dashboard.form.Table.Flags;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.label.Option;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.List;
 
 /** The option {@code tls} of a route as two fields of its list of options: the certificate's source, and its secret. */

@@ -2,13 +2,13 @@ package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.DeviceRequest;
 import dev.muster.api.Durations;
-import dev.muster.api.ImageReference;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.host.DurationText;
 import dev.muster.stack.grammar.ServiceMode;
 import dev.muster.stack.grammar.ShellWords;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.ByteSize;
 
 /** Reads the text of a size field. Pure. */

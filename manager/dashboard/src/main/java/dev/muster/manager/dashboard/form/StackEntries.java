@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.form;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.Vocabulary;

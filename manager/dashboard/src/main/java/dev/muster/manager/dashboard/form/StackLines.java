@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlWriter;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

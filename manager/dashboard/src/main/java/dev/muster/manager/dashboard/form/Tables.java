@@ -8,7 +8,7 @@ import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PortConfig;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.dashboard.form.Table.Column;
 import dev.muster.manager.dashboard.form.Table.Flags;
 import dev.muster.manager.dashboard.form.Table.Update;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.openid;
 
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.security.login.SessionEnds;

@@ -11,7 +11,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.http.HttpFailure;
 import java.text.ParseException;
 import java.time.Instant;

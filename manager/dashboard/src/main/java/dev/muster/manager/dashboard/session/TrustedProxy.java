@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.Network;
 import dev.muster.api.Node;
-import dev.muster.api.ShownText;
+import dev.muster.api.text.ShownText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;

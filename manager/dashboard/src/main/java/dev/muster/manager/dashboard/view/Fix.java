@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.ImageReference;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.monitoring.health.SlotHealth;

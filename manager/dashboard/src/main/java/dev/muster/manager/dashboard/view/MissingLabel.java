@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Volume;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.HealthProblem;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.rpc.UserRole;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Availability;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
-import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.node.NodeProblems;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.state.ClusterState;

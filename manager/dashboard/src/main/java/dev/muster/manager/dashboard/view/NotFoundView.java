@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
-import dev.muster.api.Spelling;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.Spelling;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.Replicas;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;

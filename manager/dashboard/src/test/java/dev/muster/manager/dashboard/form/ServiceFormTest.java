@@ -3,13 +3,13 @@ package dev.muster.manager.dashboard.form;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FieldChange;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.label.Label;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.text.difference.Differences;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;

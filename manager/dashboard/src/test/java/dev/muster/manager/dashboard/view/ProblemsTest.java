@@ -6,7 +6,7 @@ import dev.muster.api.Dependency;
 import dev.muster.api.NodeState;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.cluster.Overview;
 import dev.muster.manager.dashboard.view.service.ReleasesView;
 import dev.muster.manager.dashboard.view.service.ServiceTasksView;

@@ -1,14 +1,14 @@
 package dev.muster.manager.dashboard.view.chart;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.monitoring.health.Mark;

@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.chart;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Service;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.monitoring.health.Mark;

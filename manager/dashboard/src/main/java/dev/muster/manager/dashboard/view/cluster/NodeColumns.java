@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view.cluster;
 
 import dev.muster.api.Node;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;

@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.deploy;
 
-import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.view.deploy.PlanView.Field;
 import dev.muster.manager.text.Words;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.muster.manager.dashboard.view.deploy;
 
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.FieldChange;
-import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.monitoring.health.Mark;

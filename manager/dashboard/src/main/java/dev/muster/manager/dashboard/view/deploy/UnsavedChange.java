@@ -2,12 +2,12 @@ package dev.muster.manager.dashboard.view.deploy;
 
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Names;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.Timestamps;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.form.FileDifference;
 import dev.muster.manager.dashboard.form.StackFileEdit;

@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.view.form;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
-import dev.muster.api.NestedMounts;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.monitoring.health.StorageHealth;
 import dev.muster.manager.route.RouteConflicts;

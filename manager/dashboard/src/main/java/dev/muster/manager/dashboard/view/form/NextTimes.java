@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view.form;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.text.Age;
 import java.time.DateTimeException;

@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.image;
 
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.ImageReference;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Timestamps;
+import dev.muster.api.image.ImageReference;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;

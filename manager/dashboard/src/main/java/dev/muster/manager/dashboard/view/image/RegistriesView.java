@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.image;
 
 import dev.muster.api.ClusterLogin;
-import dev.muster.api.RegistryNames;
+import dev.muster.api.image.RegistryNames;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;

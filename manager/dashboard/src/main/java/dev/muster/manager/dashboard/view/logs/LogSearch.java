@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.view.logs;
 
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
-import dev.muster.api.SyntaxFailure;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogPattern;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.text.Words;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view.logs;
 
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.stack.grammar.Moment;
 import java.time.Instant;
 import java.time.LocalTime;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view.logs;
 
 import dev.muster.api.JobRun;
-import dev.muster.api.KeptRuns;
 import dev.muster.api.Task;
+import dev.muster.api.service.KeptRuns;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;

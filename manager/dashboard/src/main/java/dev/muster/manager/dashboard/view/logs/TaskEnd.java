@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view.logs;
 import dev.muster.api.LogPlace;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view.logs;
 
-import dev.muster.api.ShownText;
 import dev.muster.api.log.LogPattern;
 import dev.muster.api.log.LogText;
+import dev.muster.api.text.ShownText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

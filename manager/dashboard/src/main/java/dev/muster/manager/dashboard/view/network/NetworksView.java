@@ -2,10 +2,10 @@ package dev.muster.manager.dashboard.view.network;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
-import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
+import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.Page;

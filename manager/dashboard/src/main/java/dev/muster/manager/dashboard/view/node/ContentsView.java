@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.view.node;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Timestamps;
+import dev.muster.api.node.NodeItems;
+import dev.muster.api.text.LetterCase;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Facts.Fact;

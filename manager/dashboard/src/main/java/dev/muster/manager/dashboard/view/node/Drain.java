@@ -4,7 +4,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.disruption.Disruptions;

@@ -1,10 +1,10 @@
 package dev.muster.manager.dashboard.view.node;
 
 import dev.muster.api.Node;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;

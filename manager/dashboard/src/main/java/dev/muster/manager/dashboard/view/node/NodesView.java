@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view.node;
 
-import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
+import dev.muster.api.image.Architectures;
 import dev.muster.manager.dashboard.view.Meter;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.Page;

@@ -1,10 +1,10 @@
 package dev.muster.manager.dashboard.view.node;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.NodeItem;
-import dev.muster.api.NodeItems;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.node.NodeItems;
 import dev.muster.host.SizeText;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Words;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view.recipe;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,16 +1,16 @@
 package dev.muster.manager.dashboard.view.search;
 
 import dev.muster.api.FloatingAddress;
-import dev.muster.api.ImageReference;
-import dev.muster.api.JobRuns;
 import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Service;
 import dev.muster.api.User;
 import dev.muster.api.Volume;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.address.AddressCandidates;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.dashboard.view.Images;

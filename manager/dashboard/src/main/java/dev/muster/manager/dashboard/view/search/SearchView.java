@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view.search;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.rpc.UserRole;
 import java.util.Comparator;

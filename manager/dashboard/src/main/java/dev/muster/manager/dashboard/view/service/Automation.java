@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.JobRuns;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.api.label.PlacementLabels;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.Replicas;
 import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Images;

@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.CanaryStatus;
 import dev.muster.api.Explained;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.chart.ServiceCharts;

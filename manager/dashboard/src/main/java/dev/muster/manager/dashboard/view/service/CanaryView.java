@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.label.CanarySpec;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;

@@ -2,12 +2,12 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
-import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.network.PortAddresses;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.Names;
-import dev.muster.api.Replicas;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.form.Change;
 import dev.muster.manager.dashboard.form.Effect;

@@ -1,17 +1,17 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployedService;
-import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;

@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.JobRun;
-import dev.muster.api.JobRuns;
-import dev.muster.api.KeptRuns;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.JobRuns;
+import dev.muster.api.service.KeptRuns;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;

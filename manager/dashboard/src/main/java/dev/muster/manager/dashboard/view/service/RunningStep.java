@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Hooks;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.PageModel;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Kind;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.form.Input;
 import dev.muster.manager.dashboard.form.ServiceForm;
 import dev.muster.manager.dashboard.view.FormFields;

@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.label.AutoscaleSpec;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Images;

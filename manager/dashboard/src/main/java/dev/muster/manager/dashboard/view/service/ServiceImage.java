@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.ImageReference;
 import dev.muster.api.Service;
 import dev.muster.api.SharedName;
+import dev.muster.api.image.ImageReference;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.state.SharedImages;

@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Reason.Code;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.rpc.UserRole;

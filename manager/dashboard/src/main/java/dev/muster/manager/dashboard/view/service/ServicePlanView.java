@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
+import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.view.Stacks;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.view.FailoverRow;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Images;

@@ -1,11 +1,11 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.LetterCase;
-import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
-import dev.muster.api.UpdateMessages;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Page;

@@ -1,15 +1,15 @@
 package dev.muster.manager.dashboard.view.service;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
-import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.UpdateMessages;
 import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Nodes;

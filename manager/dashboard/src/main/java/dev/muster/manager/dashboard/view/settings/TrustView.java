@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.settings;
 
-import dev.muster.api.SigningKeys;
 import dev.muster.api.TrustRule;
+import dev.muster.api.image.SigningKeys;
 import dev.muster.manager.control.registry.RegistryTrust;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.UsedBy;

@@ -1,13 +1,13 @@
 package dev.muster.manager.dashboard.view.stack;
 
-import dev.muster.api.Canaries;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedService;
-import dev.muster.api.FollowCalls;
 import dev.muster.api.Kind;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Timestamps;
+import dev.muster.api.call.FollowCalls;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.ReleaseText;
 import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.monitoring.health.Mark;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.stack;
 
 import dev.muster.api.Service;
-import dev.muster.api.TaskStates;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.service.ServicesView;

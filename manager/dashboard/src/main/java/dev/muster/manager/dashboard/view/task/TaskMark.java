@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;

@@ -1,12 +1,12 @@
 package dev.muster.manager.dashboard.view.task;
 
-import dev.muster.api.Hooks;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.Hooks;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Nodes;

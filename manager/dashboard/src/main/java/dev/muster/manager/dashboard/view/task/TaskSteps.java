@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
-import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Explained;
-import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
-import dev.muster.api.ReleaseText;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.service.ReleaseText;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view.user;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
-import dev.muster.api.LetterCase;
-import dev.muster.api.SyntaxFailure;
+import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;

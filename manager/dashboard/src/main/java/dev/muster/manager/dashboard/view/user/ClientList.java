@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.user;
 
 import dev.muster.api.ApiClient;
-import dev.muster.api.LetterCase;
+import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.text.Age;
 import java.util.Comparator;

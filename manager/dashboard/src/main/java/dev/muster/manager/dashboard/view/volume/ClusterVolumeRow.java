@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view.volume;
 
-import dev.muster.api.ClusterVolumes;
 import dev.muster.api.CsiAttachment;
+import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
-import dev.muster.api.StorageOperations;
 import dev.muster.api.Volume;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.Nodes;

@@ -1,0 +1,53 @@
+package dev.muster.api.volume;
+
+import dev.muster.api.Mount;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the mount inside which a directory of a container lies. Pure. */
+public final class NestedMounts {
+    private NestedMounts() {}
+
+    /** The innermost of the mounts above the directory. A mount at the directory itself does not count. */
+    public static Optional<Mount> around(List<Mount> mounts, String directory) {
+        var inner = parts(directory);
+        return mounts.stream()
+                .filter(mount -> {
+                    var outer = parts(mount.getTarget());
+                    return outer.size() < inner.size()
+                            && inner.subList(0, outer.size()).equals(outer);
+                })
+                .max(Comparator.comparingInt(mount -> parts(mount.getTarget()).size()));
+    }
+
+    /** Whether that mount is a named volume to which the container can write. */
+    public static boolean inNamedVolume(List<Mount> mounts, String directory) {
+        return around(mounts, directory)
+                .filter(mount -> isNamedVolume(mount) && !mount.getReadOnly())
+                .isPresent();
+    }
+
+    public static boolean isNamedVolume(Mount mount) {
+        return (mount.getType() == Mount.Type.VOLUME || mount.getType() == Mount.Type.CLUSTER)
+                && !mount.getSource().isEmpty();
+    }
+
+    /** Whether two targets are spellings of one directory. */
+    public static boolean same(String one, String other) {
+        return parts(one).equals(parts(other));
+    }
+
+    private static List<String> parts(String path) {
+        var parts = new ArrayList<String>();
+        for (var part : path.split("/", -1)) {
+            if (part.equals("..") && !parts.isEmpty()) {
+                parts.removeLast();
+            } else if (!List.of("", ".", "..").contains(part)) {
+                parts.add(part);
+            }
+        }
+        return parts;
+    }
+}
