@@ -7,7 +7,7 @@ import dev.muster.host.Tool;
 import dev.muster.manager.control.git.Remote;
 import dev.muster.manager.monitoring.health.ManagerPrograms;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ImageHealth;
+import dev.muster.manager.state.query.ImageHealth;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.node.host.DiskWarnings;
 import dev.muster.node.host.Host;

@@ -7,7 +7,7 @@ import dev.muster.api.Route;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import dev.muster.pki.ApiCertificates.Server;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.PkiFailure;

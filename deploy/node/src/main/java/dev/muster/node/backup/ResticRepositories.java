@@ -13,7 +13,7 @@ import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.backup.TargetCredentials;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ImageHealth;
+import dev.muster.manager.state.query.ImageHealth;
 import dev.muster.worker.backup.Restic;
 import dev.muster.worker.backup.Snapshot;
 import dev.muster.worker.storage.WorkFailure;

@@ -5,7 +5,7 @@ import dev.muster.api.TrustRule;
 import dev.muster.api.image.ImageReference;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.worker.image.local.NodeTrust;
 import java.util.Optional;
 

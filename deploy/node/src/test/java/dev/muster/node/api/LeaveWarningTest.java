@@ -7,7 +7,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

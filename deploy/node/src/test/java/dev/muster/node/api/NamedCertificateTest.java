@@ -10,7 +10,7 @@ import dev.muster.dial.HostAuthorities;
 import dev.muster.http.HttpServer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateLoader;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.NodeKeys;

@@ -3,7 +3,7 @@ package dev.muster.manager.allocator;
 import dev.muster.api.Network;
 import dev.muster.api.network.Subnet;
 import dev.muster.manager.service.placement.AddressSpace;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -26,7 +26,7 @@ import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.node.logs.LogBroker;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;

@@ -13,7 +13,7 @@ import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.storage.Retention;
 import dev.muster.manager.storage.VolumePolicies;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.muster.manager.consequence;
 import dev.muster.api.Annotations;
 import dev.muster.api.Names;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.text.Words;
 import dev.muster.stack.convert.Namespace;
 import java.util.ArrayList;

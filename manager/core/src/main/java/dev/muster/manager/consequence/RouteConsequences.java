@@ -5,7 +5,7 @@ import dev.muster.api.Route;
 import dev.muster.api.Service;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -60,7 +60,7 @@ import dev.muster.manager.security.trust.ApiSigner;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.security.trust.RootUpdate;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.manager.state.write.AuditLog;
 import java.time.Duration;
 import java.util.List;

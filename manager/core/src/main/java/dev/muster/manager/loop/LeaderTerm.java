@@ -5,8 +5,8 @@ import static java.lang.System.Logger.Level.INFO;
 
 import dev.muster.api.Durations;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Leadership;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Leadership;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

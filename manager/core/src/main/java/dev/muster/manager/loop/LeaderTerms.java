@@ -1,8 +1,8 @@
 package dev.muster.manager.loop;
 
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Leadership;
-import dev.muster.manager.state.LeadershipListener;
+import dev.muster.manager.state.proposal.Leadership;
+import dev.muster.manager.state.proposal.LeadershipListener;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;

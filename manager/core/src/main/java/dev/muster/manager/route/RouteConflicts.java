@@ -6,7 +6,7 @@ import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.text.LetterCase;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

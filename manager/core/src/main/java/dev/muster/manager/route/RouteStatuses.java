@@ -19,7 +19,7 @@ import dev.muster.api.text.LetterCase;
 import dev.muster.api.text.ShownText;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -11,6 +11,8 @@ import dev.muster.api.Kind;
 import dev.muster.api.Requirement;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -7,12 +7,14 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
 import dev.muster.api.Requirement;
+import dev.muster.manager.state.index.StateIndexes;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +34,6 @@ final class ChangeSetCheck {
 
     /** The same for each of the other categories. */
     static final int OTHER_AUDIT_ENTRIES = 1000;
-
-    /** Automatic acts that may come every minute, and would soon displace the record of a rollback. */
-    private static final Set<String> ROUTINE_ACTS = Set.of("RunJob", "SkipRun", "EndRun", "Autoscale");
 
     private final ClusterState before;
     private final ChangeSet changeSet;
@@ -75,13 +74,6 @@ final class ChangeSetCheck {
         return List.copyOf(reasons);
     }
 
-    /** Entries displace only those of the same group. */
-    static int auditGroup(AuditEntry entry) {
-        return entry.getCategory() == AuditEntry.Category.AUTOMATIC && ROUTINE_ACTS.contains(entry.getAction())
-                ? -1
-                : entry.getCategoryValue();
-    }
-
     /** The ids of audit entries grow with the state's version, which no two change sets share. */
     private void keepAudit() {
         var entry = changeSet.getAudit().toBuilder()
@@ -93,7 +85,7 @@ final class ChangeSetCheck {
                 .build();
         write(StoredObjects.key(entry), null, entry);
         int limit = entry.getCategory() == AuditEntry.Category.ACTION ? AUDIT_ENTRIES : OTHER_AUDIT_ENTRIES;
-        var alike = draft.indexes.auditByGroup().at(auditGroup(entry));
+        var alike = draft.indexes.auditByGroup().at(StateIndexes.auditGroup(entry));
         alike.values().stream()
                 .limit(Math.max(0, alike.size() - limit))
                 .forEach(oldest -> write(StoredObjects.key(oldest), oldest, null));

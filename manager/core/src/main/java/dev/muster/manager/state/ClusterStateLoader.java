@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import com.google.protobuf.Message;
 import dev.muster.api.Kind;
 import dev.muster.api.StoredObject;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.function.Consumer;
 
 /**

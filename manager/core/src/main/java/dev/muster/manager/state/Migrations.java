@@ -13,6 +13,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.state.object.ObjectKey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

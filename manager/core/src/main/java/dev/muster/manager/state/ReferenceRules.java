@@ -8,6 +8,8 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.state.index.ReferenceIndex;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.Kind;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.Optional;
 
 /** Why the reducer left a change set out. The same on every manager. */

@@ -10,6 +10,8 @@ import dev.muster.api.SharedName;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import dev.muster.api.Task;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.host.SizeText;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,7 +77,7 @@ public final class StateBounds {
     }
 
     /** The change set cannot add more than this. */
-    static long maxGrowth(ChangeSet changeSet) {
+    public static long maxGrowth(ChangeSet changeSet) {
         return (long) SMALL_FACTOR * changeSet.getSerializedSize();
     }
 

@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;

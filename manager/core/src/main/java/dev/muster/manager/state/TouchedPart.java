@@ -8,6 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.state.index.AddressIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ public enum TouchedPart {
                 case Node _ ->
                     after == null
                             || !attachments(before).equals(attachments(after))
-                            || !AttachedContainers.places(before).equals(AttachedContainers.places(after));
+                            || !AddressIndex.attachments(before).equals(AddressIndex.attachments(after));
                 case Service _ ->
                     !(before instanceof Service was
                             && after instanceof Service now

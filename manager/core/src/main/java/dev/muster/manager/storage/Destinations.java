@@ -19,7 +19,7 @@ import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import dev.muster.manager.state.settings.HostListeners;
 import java.util.ArrayList;
 import java.util.Collection;

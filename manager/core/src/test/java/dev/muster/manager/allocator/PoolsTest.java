@@ -8,7 +8,7 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.network.Subnet;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

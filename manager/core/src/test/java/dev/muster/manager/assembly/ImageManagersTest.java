@@ -6,7 +6,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.UnshareImageRequest;
 import dev.muster.manager.image.shared.TestLayer;
-import dev.muster.manager.state.SharedImageList;
+import dev.muster.manager.state.query.SharedImageList;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

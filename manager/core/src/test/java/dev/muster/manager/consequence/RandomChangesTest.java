@@ -23,7 +23,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

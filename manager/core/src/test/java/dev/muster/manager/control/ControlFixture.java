@@ -31,7 +31,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import java.security.SecureRandom;

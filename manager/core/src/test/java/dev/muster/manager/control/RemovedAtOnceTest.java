@@ -20,7 +20,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

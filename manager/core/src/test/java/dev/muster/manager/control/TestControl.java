@@ -10,7 +10,7 @@ import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;

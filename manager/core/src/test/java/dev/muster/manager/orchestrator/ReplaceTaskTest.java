@@ -10,7 +10,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.ReplaceRule;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import java.time.Duration;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -9,7 +9,7 @@ import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.service.ReleaseText;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -10,7 +10,7 @@ import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -23,6 +23,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.state.object.ObjectKey;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

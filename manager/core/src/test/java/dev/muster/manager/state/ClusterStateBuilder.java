@@ -6,6 +6,8 @@ import dev.muster.api.Meta;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 
 /**
  * Puts objects together to a state without asking the reducer: for tests that begin in the middle. What a test leaves

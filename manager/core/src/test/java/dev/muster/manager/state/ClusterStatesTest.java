@@ -5,6 +5,7 @@ import static dev.muster.manager.state.Objects.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Kind;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,6 +3,9 @@ package dev.muster.manager.state;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Fence;
 import dev.muster.api.LogEntry;
+import dev.muster.manager.state.proposal.EntryBounds;
+import dev.muster.manager.state.proposal.Leadership;
+import dev.muster.manager.state.proposal.Proposer;
 import java.util.ArrayList;
 import java.util.List;
 

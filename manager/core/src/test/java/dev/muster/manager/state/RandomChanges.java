@@ -16,6 +16,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

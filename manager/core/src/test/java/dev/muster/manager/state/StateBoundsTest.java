@@ -15,6 +15,8 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.manager.state.object.ObjectKey;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

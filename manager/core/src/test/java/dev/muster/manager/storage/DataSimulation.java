@@ -21,7 +21,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import dev.muster.manager.storage.HostFaults.Fault;
 import java.time.Duration;
 import java.util.ArrayList;

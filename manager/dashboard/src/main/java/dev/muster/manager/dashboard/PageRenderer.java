@@ -84,7 +84,7 @@ import dev.muster.manager.dashboard.view.volume.VolumeSettingsView;
 import dev.muster.manager.dashboard.view.volume.VolumeView;
 import dev.muster.manager.dashboard.view.volume.VolumesView;
 import dev.muster.manager.node.usage.ServiceUsage;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.rpc.UserRole;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;

@@ -15,7 +15,7 @@ import dev.muster.http.WebSocket;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;

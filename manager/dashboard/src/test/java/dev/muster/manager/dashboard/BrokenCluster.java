@@ -29,7 +29,7 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.Map;

@@ -17,7 +17,7 @@ import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.FollowedStack;
 import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import dev.muster.api.Node;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.pki.TlsContexts;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;

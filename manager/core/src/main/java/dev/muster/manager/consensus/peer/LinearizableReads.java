@@ -7,7 +7,7 @@ import dev.muster.host.Backoff;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.ReadFailedException;
+import dev.muster.manager.state.proposal.ReadFailedException;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Meta;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.EnumSet;
 
 /**

@@ -2,9 +2,9 @@ package dev.muster.manager.consensus.peer;
 
 import dev.muster.api.ProposalOutcome;
 import dev.muster.api.RejectionReason;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Rejection;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import dev.muster.api.ReadIndexResponse;
 import dev.muster.api.ReadsGrpc;
 import dev.muster.api.TermRequest;
 import dev.muster.api.TermResponse;
-import dev.muster.manager.state.ReadFailedException;
+import dev.muster.manager.state.proposal.ReadFailedException;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 

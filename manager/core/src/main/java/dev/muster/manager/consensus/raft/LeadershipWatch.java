@@ -3,8 +3,8 @@ package dev.muster.manager.consensus.raft;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 
-import dev.muster.manager.state.Leadership;
-import dev.muster.manager.state.LeadershipListener;
+import dev.muster.manager.state.proposal.Leadership;
+import dev.muster.manager.state.proposal.LeadershipListener;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

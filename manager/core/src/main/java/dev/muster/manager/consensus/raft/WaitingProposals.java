@@ -1,8 +1,8 @@
 package dev.muster.manager.consensus.raft;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.manager.state.EntryBounds;
 import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.proposal.EntryBounds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -25,7 +25,7 @@ import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.stack.Decryption;

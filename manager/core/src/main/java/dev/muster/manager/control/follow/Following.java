@@ -24,7 +24,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.control.stack.Stacks;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.rpc.RpcCode;
 import dev.muster.stack.StackTexts;
 import java.security.MessageDigest;

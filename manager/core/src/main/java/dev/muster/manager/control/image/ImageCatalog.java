@@ -12,8 +12,8 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SharedImageList;
 import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.state.query.SharedImageList;
 import java.util.HashSet;
 
 /** Lists shared images, and removes their names and the unused ones. Any thread. */

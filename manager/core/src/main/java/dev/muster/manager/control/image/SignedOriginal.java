@@ -8,7 +8,7 @@ import dev.muster.api.image.TrustRules;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -37,7 +37,7 @@ import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NodeRenewal;
+import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.manager.state.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -16,7 +16,7 @@ import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 

@@ -9,8 +9,8 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.check.PayloadCheck;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.state.ObjectKey;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.StoredObjects;
 
 /** One version of a secret or config. All versions share a name. Pure. */
 public record Payload(Message object) {

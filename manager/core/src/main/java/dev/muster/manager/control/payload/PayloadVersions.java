@@ -15,7 +15,7 @@ import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.settings.ClusterSettings;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.rpc.ObjectType;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -14,7 +14,7 @@ import dev.muster.manager.image.registry.Signatures.Question;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.manager.state.write.Writer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

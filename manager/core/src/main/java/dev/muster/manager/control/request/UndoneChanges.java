@@ -10,7 +10,7 @@ import dev.muster.api.label.FollowSpec;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

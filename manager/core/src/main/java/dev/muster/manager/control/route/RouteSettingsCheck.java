@@ -15,7 +15,7 @@ import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import dev.muster.manager.state.settings.OwnPorts;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;

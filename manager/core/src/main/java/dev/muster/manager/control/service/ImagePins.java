@@ -12,7 +12,7 @@ import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import dev.muster.api.ClusterLogin;
 import dev.muster.api.image.RegistryNames;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.InstantSource;
 import java.util.Optional;
 

@@ -16,7 +16,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 
 /** The status of a paused update. Pure. */
 public final class PausedUpdates {

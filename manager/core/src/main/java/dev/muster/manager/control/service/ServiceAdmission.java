@@ -17,7 +17,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Selections;
+import dev.muster.manager.state.index.Selections;
 import dev.muster.manager.storage.VolumePolicies;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -4,8 +4,8 @@ import dev.muster.api.Service;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.FollowedStacks;
+import dev.muster.manager.state.query.StackDeploys;
 
 /** The removal of one service. Pure. */
 final class ServiceRemoval {

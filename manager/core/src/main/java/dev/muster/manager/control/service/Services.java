@@ -40,7 +40,7 @@ import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -25,7 +25,7 @@ import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.service.placement.ReplaceRule;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;

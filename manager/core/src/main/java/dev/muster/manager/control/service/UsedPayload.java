@@ -7,7 +7,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -20,7 +20,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.EncryptedStacks;
+import dev.muster.manager.state.query.EncryptedStacks;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.ObjectType;
 import dev.muster.stack.Decryption;

@@ -10,7 +10,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.EarlierContent;
 import dev.muster.manager.control.service.UsedPayload;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -9,7 +9,7 @@ import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.stream.Stream;
 

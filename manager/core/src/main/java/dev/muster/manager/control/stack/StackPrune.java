@@ -17,7 +17,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

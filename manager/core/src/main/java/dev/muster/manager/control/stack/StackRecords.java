@@ -10,7 +10,7 @@ import dev.muster.api.StackFile;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.stack.StackTexts;
 import java.util.List;
 import java.util.Optional;

@@ -32,7 +32,7 @@ import dev.muster.manager.control.service.ServiceAdvice;
 import dev.muster.manager.control.service.StoppedServices;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.manager.storage.FailoverWarnings;
 import dev.muster.manager.storage.VolumePolicies;

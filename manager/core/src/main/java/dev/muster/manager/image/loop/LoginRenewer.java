@@ -6,7 +6,7 @@ import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.muster.manager.image.registry;
 
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.function.Predicate;
 

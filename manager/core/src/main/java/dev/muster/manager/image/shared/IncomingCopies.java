@@ -6,7 +6,7 @@ import dev.muster.api.CopyBlobRequest;
 import dev.muster.api.CopyBlobResponse;
 import dev.muster.blob.BlobStore;
 import dev.muster.blob.BlobWriter;
-import dev.muster.manager.state.ReadFailedException;
+import dev.muster.manager.state.proposal.ReadFailedException;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;

@@ -15,7 +15,7 @@ import dev.muster.api.text.ShownText;
 import dev.muster.host.DurationText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.NodeRenewal;
+import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.pki.Pem;
 import java.time.Duration;
 import java.time.Instant;

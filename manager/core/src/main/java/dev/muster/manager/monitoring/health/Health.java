@@ -5,7 +5,7 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.PersistentMap;
+import dev.muster.manager.state.collection.PersistentMap;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.muster.manager.monitoring.health;
 import dev.muster.host.Tool;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.EncryptedStacks;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.EncryptedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 
 /** Which of {@link Tool#OF_MANAGERS} the cluster uses. Every manager needs them, because each may become the leader. Pure. */
 public final class ManagerPrograms {

@@ -15,8 +15,8 @@ import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.FollowedStacks;
+import dev.muster.manager.state.query.StackDeploys;
 import java.util.Optional;
 
 /** Says what has become of an object that no longer has a problem. Pure. */

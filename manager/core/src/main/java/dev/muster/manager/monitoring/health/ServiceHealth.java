@@ -22,7 +22,7 @@ import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.placement.RebalanceRule;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;

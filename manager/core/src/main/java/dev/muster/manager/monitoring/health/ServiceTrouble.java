@@ -22,7 +22,7 @@ import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;

@@ -17,7 +17,7 @@ import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ImageHealth;
+import dev.muster.manager.state.query.ImageHealth;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;

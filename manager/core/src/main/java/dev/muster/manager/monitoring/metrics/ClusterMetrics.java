@@ -13,7 +13,7 @@ import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import dev.muster.metrics.Families;
 import java.util.List;
 

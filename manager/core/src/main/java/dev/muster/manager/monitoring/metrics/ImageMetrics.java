@@ -1,8 +1,8 @@
 package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ImageHealth;
 import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.state.query.ImageHealth;
 import dev.muster.metrics.Families;
 
 /** Metrics of shared images. A cluster without any has none. Pure. */

@@ -8,7 +8,7 @@ import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.metrics.Families;
 import java.time.Duration;
 import java.time.Instant;

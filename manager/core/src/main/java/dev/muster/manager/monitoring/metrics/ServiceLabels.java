@@ -2,7 +2,7 @@ package dev.muster.manager.monitoring.metrics;
 
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 
 /** The stack and service labels of a service's metrics. Immutable. */
 record ServiceLabels(OwnLabels services) {

@@ -10,7 +10,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import dev.muster.metrics.Families;
 import dev.muster.metrics.LabelNames;
 import java.util.Collection;

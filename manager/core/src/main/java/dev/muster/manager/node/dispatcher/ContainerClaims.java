@@ -9,7 +9,7 @@ import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.network.Subnet;
 import dev.muster.manager.service.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;

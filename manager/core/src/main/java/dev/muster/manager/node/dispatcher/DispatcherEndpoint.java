@@ -31,7 +31,7 @@ import dev.muster.api.UpdateTaskStatusResponse;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.pki.Caller;
 import io.grpc.Context;
 import io.grpc.Status;

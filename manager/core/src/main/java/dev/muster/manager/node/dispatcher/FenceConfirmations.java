@@ -14,7 +14,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
-import dev.muster.manager.state.PersistentMap;
+import dev.muster.manager.state.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.PersistentMap;
+import dev.muster.manager.state.collection.PersistentMap;
 import java.util.Optional;
 
 /**

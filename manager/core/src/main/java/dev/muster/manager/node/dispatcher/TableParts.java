@@ -6,7 +6,7 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.KeptTable;
 import dev.muster.api.table.TablePart;
-import dev.muster.manager.state.PersistentMap;
+import dev.muster.manager.state.collection.PersistentMap;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -15,7 +15,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

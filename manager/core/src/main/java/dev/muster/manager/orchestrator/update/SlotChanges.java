@@ -17,7 +17,7 @@ import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

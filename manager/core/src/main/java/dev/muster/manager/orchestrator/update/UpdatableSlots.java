@@ -7,7 +7,7 @@ import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

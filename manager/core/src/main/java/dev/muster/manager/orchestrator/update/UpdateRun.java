@@ -27,7 +27,7 @@ import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

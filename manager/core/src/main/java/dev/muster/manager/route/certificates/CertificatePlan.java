@@ -7,7 +7,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.VirtualHosts;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import dev.muster.pki.CertificateAuthority;
 import java.time.Duration;
 import java.time.Instant;

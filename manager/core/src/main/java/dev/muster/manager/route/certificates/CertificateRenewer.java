@@ -11,7 +11,7 @@ import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.certificates.CertificatePlan.Step;
 import dev.muster.manager.state.ChangedServices;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.RouteIndex;
+import dev.muster.manager.state.index.RouteIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -7,8 +7,8 @@ import dev.muster.manager.loop.LeaderJob.NotStored;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.InstantSource;
 import java.util.Optional;
 

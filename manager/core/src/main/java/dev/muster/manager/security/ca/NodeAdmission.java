@@ -18,7 +18,7 @@ import dev.muster.manager.security.trust.Signers;
 import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NodeRenewal;
+import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.CertificateRequests;
 import dev.muster.pki.JoinToken;

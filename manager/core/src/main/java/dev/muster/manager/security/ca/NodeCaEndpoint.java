@@ -10,7 +10,7 @@ import dev.muster.api.ReportClockResponse;
 import dev.muster.api.RootCertificateRequest;
 import dev.muster.api.RootCertificateResponse;
 import dev.muster.api.SignedRequest;
-import dev.muster.manager.state.ReadFailedException;
+import dev.muster.manager.state.proposal.ReadFailedException;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.manager.state.write.WriteFailure;
 import dev.muster.pki.Caller;

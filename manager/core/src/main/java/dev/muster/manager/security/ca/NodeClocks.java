@@ -9,7 +9,7 @@ import dev.muster.api.ReportClockResponse;
 import dev.muster.api.SignedRequest;
 import dev.muster.api.Timestamps;
 import dev.muster.api.node.ClockOffsets;
-import dev.muster.manager.state.NodeRenewal;
+import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.manager.state.write.Writer;
 import io.grpc.Status;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

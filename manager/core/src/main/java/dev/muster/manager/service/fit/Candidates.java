@@ -7,7 +7,7 @@ import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NodeRanking;
+import dev.muster.manager.state.index.NodeRanking;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.VolumeUsers;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

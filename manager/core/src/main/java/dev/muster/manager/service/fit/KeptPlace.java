@@ -7,7 +7,7 @@ import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.placement.GenericPool;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;

@@ -4,7 +4,7 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.SubnetUse;
 import dev.muster.api.network.Subnet;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.muster.api.Task;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import java.util.Optional;
 
 /** Which tasks a user can have replaced. Pure. */

@@ -9,7 +9,7 @@ import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -11,8 +11,8 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
-import dev.muster.manager.state.StoredObjects;
+import dev.muster.manager.state.object.StoredObjects;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.InstantSource;
 import java.util.Optional;
 

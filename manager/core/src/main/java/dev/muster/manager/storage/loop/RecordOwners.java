@@ -15,7 +15,7 @@ import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Leadership;
-import dev.muster.manager.state.LeadershipListener;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Leadership;
+import dev.muster.manager.state.proposal.LeadershipListener;
+import dev.muster.manager.state.proposal.Proposer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;

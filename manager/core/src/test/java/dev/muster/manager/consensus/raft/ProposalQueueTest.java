@@ -81,7 +81,7 @@ class ProposalQueueTest {
 
     @Test
     void eachChangeSetGetsItsOwnAnswer() {
-        var rejection = new Rejection.Illegal(dev.muster.manager.state.ObjectKey.config("b"), "no");
+        var rejection = new Rejection.Illegal(dev.muster.manager.state.object.ObjectKey.config("b"), "no");
         var proposing = Thread.ofVirtual()
                 .start(() -> assertThat(queue.propose(Origin.REQUEST, List.of(changes("a"), changes("b"))))
                         .containsExactly(

@@ -22,7 +22,7 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -32,7 +32,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.security.trust.ExternalAuthority;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;

@@ -23,7 +23,7 @@ import dev.muster.manager.loop.JobRunner;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.service.revision.SpecChange;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;

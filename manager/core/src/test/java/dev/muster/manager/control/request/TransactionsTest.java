@@ -13,7 +13,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.manager.state.write.AuditLog;
 import dev.muster.manager.state.write.CurrentActor;
 import java.io.ByteArrayOutputStream;

@@ -30,7 +30,7 @@ import dev.muster.manager.control.git.GitServer;
 import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.loop.SteppedJob;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.state.write.CurrentActor;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.state.ProposalGate;
+import dev.muster.manager.state.proposal.ProposalGate;
 import dev.muster.rpc.UserRole;
 import java.security.SecureRandom;
 import java.time.Instant;

@@ -20,7 +20,7 @@ import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.state.SharedImageList;
+import dev.muster.manager.state.query.SharedImageList;
 import dev.muster.manager.state.write.CurrentActor;
 import java.io.IOException;
 import java.nio.file.Path;

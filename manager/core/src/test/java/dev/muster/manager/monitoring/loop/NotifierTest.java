@@ -20,7 +20,7 @@ import dev.muster.manager.monitoring.health.ReceiverHealth;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.node.usage.UsageView;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

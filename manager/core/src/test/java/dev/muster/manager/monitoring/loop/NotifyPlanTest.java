@@ -31,7 +31,7 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

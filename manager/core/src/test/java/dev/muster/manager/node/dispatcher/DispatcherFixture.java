@@ -7,7 +7,7 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.TaskState;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -6,7 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterStateBuilder;
-import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.muster.dial.Outbound;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.RouteCertificates;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import dev.muster.dial.Outbound;
 import dev.muster.dial.Proxies;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

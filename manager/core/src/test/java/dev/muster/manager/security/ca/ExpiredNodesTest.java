@@ -20,7 +20,7 @@ import dev.muster.manager.security.trust.Signers;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.state.NodeRenewal;
+import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.CertificateRequests;

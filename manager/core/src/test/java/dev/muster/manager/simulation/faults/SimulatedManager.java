@@ -9,7 +9,7 @@ import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
-import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.proposal.Proposer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.text.Words;
 import java.util.Collection;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Age;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import dev.muster.api.text.ShownText;
 import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.text.Words;
 import dev.muster.stack.document.Problem;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import dev.muster.manager.dashboard.form.FileDifference;
 import dev.muster.manager.dashboard.form.StackFileEdit;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -17,7 +17,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

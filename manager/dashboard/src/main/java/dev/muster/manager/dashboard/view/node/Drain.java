@@ -11,7 +11,7 @@ import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.fit.Fit;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;

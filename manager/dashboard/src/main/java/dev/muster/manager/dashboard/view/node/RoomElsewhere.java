@@ -4,7 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.manager.service.fit.Fit;
-import dev.muster.manager.state.Selections;
+import dev.muster.manager.state.index.Selections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

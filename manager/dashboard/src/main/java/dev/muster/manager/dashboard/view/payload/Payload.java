@@ -10,7 +10,7 @@ import dev.muster.api.Secret;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.Comparator;

@@ -9,7 +9,7 @@ import dev.muster.manager.dashboard.view.cluster.SetupStep;
 import dev.muster.manager.dashboard.view.volume.VolumesView;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.muster.manager.dashboard.view.chart.ServiceCharts;
 import dev.muster.manager.dashboard.view.chart.Unit;
 import dev.muster.manager.monitoring.health.UpdateTexts;
 import dev.muster.manager.node.usage.ServiceUsage;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.time.Duration;

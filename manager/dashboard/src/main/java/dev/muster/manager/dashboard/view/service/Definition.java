@@ -10,7 +10,7 @@ import dev.muster.api.network.PortAddresses;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NetworkUse;
+import dev.muster.manager.state.index.NetworkUse;
 import dev.muster.manager.text.Words;
 import dev.muster.manager.text.difference.Differences;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.util.Comparator;
 import java.util.List;

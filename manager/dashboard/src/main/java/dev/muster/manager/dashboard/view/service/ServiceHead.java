@@ -20,7 +20,7 @@ import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

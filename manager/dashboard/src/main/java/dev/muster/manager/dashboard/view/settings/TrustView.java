@@ -6,7 +6,7 @@ import dev.muster.manager.control.registry.RegistryTrust;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
-import dev.muster.manager.state.TrustedImages;
+import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Set;

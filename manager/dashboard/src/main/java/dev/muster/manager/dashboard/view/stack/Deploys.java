@@ -5,7 +5,7 @@ import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedService;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.StackDeploys;
+import dev.muster.manager.state.query.StackDeploys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

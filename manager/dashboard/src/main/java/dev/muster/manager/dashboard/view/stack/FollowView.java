@@ -7,7 +7,7 @@ import dev.muster.manager.control.follow.StackDrift;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Stacks;
-import dev.muster.manager.state.FollowedStacks;
+import dev.muster.manager.state.query.FollowedStacks;
 import dev.muster.manager.text.Words;
 import java.util.List;
 

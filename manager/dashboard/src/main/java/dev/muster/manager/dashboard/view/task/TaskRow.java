@@ -17,7 +17,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.time.Duration;

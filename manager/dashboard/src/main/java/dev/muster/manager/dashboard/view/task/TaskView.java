@@ -25,7 +25,7 @@ import dev.muster.manager.node.usage.ClusterUsage.TaskPoint;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.ReplaceRule;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SlotNames;
+import dev.muster.manager.state.query.SlotNames;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.state.Counts;
+import dev.muster.manager.state.query.Counts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
