@@ -1,10 +1,10 @@
-@import dev.muster.api.service.KeptRuns
+@import dev.muster.api.service.RunRetention
 @import dev.muster.manager.dashboard.view.service.RunRow
 @import dev.muster.manager.text.Words
 @import java.util.List
 @param List<RunRow> runs
 <section class="section" id="runs">
-  @template.heading(title = "Runs", note = Words.sentence(KeptRuns.LIMITS))
+  @template.heading(title = "Runs", note = Words.sentence(RunRetention.LIMITS))
   @template.table(css = "responsive runs", head = @`
     <th>Time</th>
     <th>Result</th>

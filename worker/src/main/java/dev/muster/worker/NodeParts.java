@@ -35,8 +35,8 @@ import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.route.RouteProxy;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
 import dev.muster.worker.runtime.containerd.ContainerdRuntime;
-import dev.muster.worker.runtime.containerd.KeptContainers;
 import dev.muster.worker.runtime.containerd.OciRuntime;
+import dev.muster.worker.runtime.containerd.RestartableContainers;
 import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.storage.LocalCopies;
 import dev.muster.worker.task.CpuGate;
@@ -59,7 +59,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
-record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs, CdiDirectories devices) {
+record NodeParts(NodeServices services, RestartableContainers kept, LogSpool logs, CdiDirectories devices) {
     private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
 
     /** Containers get their grace periods; what is left then is killed. */

@@ -21,7 +21,7 @@ import dev.muster.worker.agent.Agent;
 import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
-import dev.muster.worker.backup.BackupWorks;
+import dev.muster.worker.backup.VolumeBackups;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.UserNetworks;
@@ -124,7 +124,7 @@ public final class WorkerNode implements AutoCloseable {
         this.agent = newAgent();
         Supplier<String> nodeId =
                 () -> tls.map(current -> current.identity().nodeId()).orElse("");
-        BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), nodeId, sources.clock());
+        VolumeBackups.addTo(storage, order -> agent.exec(order), config.dataDir(), nodeId, sources.clock());
         this.housekeeping = ImageHousekeeping.start(images, containers, this::controllers);
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
         userImages.trust().useRules(() -> agent.trustRules());

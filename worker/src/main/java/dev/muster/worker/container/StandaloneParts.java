@@ -3,7 +3,7 @@ package dev.muster.worker.container;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.LogSpool;
-import dev.muster.worker.runtime.containerd.KeptContainers;
+import dev.muster.worker.runtime.containerd.RestartableContainers;
 import dev.muster.worker.task.NodeServices;
 import java.util.function.BooleanSupplier;
 
@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 public record StandaloneParts(
         NodeServices node,
-        KeptContainers kept,
+        RestartableContainers kept,
         LogSpool logs,
         Records<StandaloneContainer> records,
         Runnable needNetwork,

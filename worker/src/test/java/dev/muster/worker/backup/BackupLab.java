@@ -100,8 +100,8 @@ final class BackupLab {
         return new Restic(repository, root, nodeId, patience);
     }
 
-    private BackupWorks works() {
-        return new BackupWorks(
+    private VolumeBackups works() {
+        return new VolumeBackups(
                 layout,
                 new VolumeGenerations(volumes, "node-1"),
                 this::copy,

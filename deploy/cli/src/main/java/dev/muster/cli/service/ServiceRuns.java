@@ -8,7 +8,7 @@ import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.api.call.ReleaseCalls;
 import dev.muster.api.service.JobRuns;
-import dev.muster.api.service.KeptRuns;
+import dev.muster.api.service.RunRetention;
 import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -72,7 +72,7 @@ final class ServiceRuns {
     static List<Row> rows(Invocation invocation, Service job) {
         var tasks = tasks(invocation, job);
         return JobRuns.newestFirst(job).stream()
-                .map(run -> row(run, KeptRuns.tasks(run, tasks).size(), invocation.now()))
+                .map(run -> row(run, RunRetention.tasks(run, tasks).size(), invocation.now()))
                 .toList();
     }
 
@@ -87,21 +87,21 @@ final class ServiceRuns {
             throw new CommandFailure(
                     "job " + name + " has no run " + number + ": see `muster service history " + name + "`");
         }
-        var tasks = KeptRuns.tasks(JobRun.newBuilder().setIteration(number).build(), tasks(invocation, job));
+        var tasks = RunRetention.tasks(JobRun.newBuilder().setIteration(number).build(), tasks(invocation, job));
         if (tasks.isEmpty()) {
             throw new CommandFailure("run " + number + " has no logs: "
                     + (number == latest
                             ? "none of its tasks is on a node"
                             : JobRuns.isScheduled(job)
-                                    ? KeptRuns.LIMITS
+                                    ? RunRetention.LIMITS
                                     : "a job without a schedule keeps only its latest run"));
         }
-        if (tasks.size() > KeptRuns.MAX_READ || (number < latest && tasks.size() >= KeptRuns.MAX_TASKS)) {
-            invocation.warn("warning: these are the logs of " + Math.min(tasks.size(), KeptRuns.MAX_READ)
+        if (tasks.size() > RunRetention.MAX_READ || (number < latest && tasks.size() >= RunRetention.MAX_TASKS)) {
+            invocation.warn("warning: these are the logs of " + Math.min(tasks.size(), RunRetention.MAX_READ)
                     + " tasks, failed ones first: "
                     + (number < latest ? "an earlier run keeps no more" : "leave out --run for all of them"));
         }
-        var ids = tasks.stream().limit(KeptRuns.MAX_READ).map(Task::getId).toList();
+        var ids = tasks.stream().limit(RunRetention.MAX_READ).map(Task::getId).toList();
         return LogTarget.of(LogSelector.newBuilder().addAllTaskIds(ids), job);
     }
 

@@ -86,7 +86,7 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
         var volume = records.getFirst();
         var moved = VolumeState.of(state, volume).isAtHome()
                 ? Optional.<Node>empty()
-                : CopyList.elsewhere(state, volume).flatMap(this::usable);
+                : CopyList.otherNodeWithData(state, volume).flatMap(this::usable);
         return moved.isPresent() ? moved : usable(nodeId);
     }
 

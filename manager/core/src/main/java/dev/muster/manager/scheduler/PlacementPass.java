@@ -116,7 +116,7 @@ final class PlacementPass {
 
     /** Whether one of these nodes could take a task of the group. */
     boolean fitsOneOf(TaskGroup group, Collection<String> nodeIds) {
-        var filters = NodeFilter.ignoringKeptPlaces(state, group, addresses, clusterVolumes);
+        var filters = NodeFilter.ignoringReservedPlaces(state, group, addresses, clusterVolumes);
         return nodeIds.stream()
                 .map(candidates::of)
                 .flatMap(Optional::stream)

@@ -79,7 +79,7 @@ public final class OperationStep {
             result.abandonStandby();
             changes.delete(operation);
         } else if (!report.getError().isEmpty()) {
-            fail(Explained.of(Code.WORK_FAILED, Works.reporter(operation), report.getError()));
+            fail(Explained.of(Code.WORK_FAILED, StorageAssignments.reporter(operation), report.getError()));
         } else if (operation.hasReport()) {
             awaited.ifPresentOrElse(other -> await(Operations.title(state, other)), () -> workDone(report));
         } else if (obstacle.isPresent()) {

@@ -14,7 +14,7 @@ import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.fit.Candidate;
-import dev.muster.manager.service.fit.KeptPlaces;
+import dev.muster.manager.service.fit.ReservedPlaces;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
@@ -139,14 +139,14 @@ class DeviceScenarioTest {
         cluster.node("node1", node -> with(node));
         cluster.crash(only("db"));
         cluster.run(SETTLE);
-        assertThat(cluster.tasks("db")).noneMatch(task -> KeptPlaces.dependOn(cluster.state(), task));
+        assertThat(cluster.tasks("db")).noneMatch(task -> ReservedPlaces.dependOn(cluster.state(), task));
         var pending = only("db");
         var held = pending.toBuilder();
         held.getStatusBuilder().getReasonBuilder().setCode(Reason.Code.VOLUME_HELD);
         cluster.replace(held.build());
         assertThat(cluster.tasks("db"))
                 .as("as during a restore")
-                .anyMatch(task -> KeptPlaces.dependOn(cluster.state(), task));
+                .anyMatch(task -> ReservedPlaces.dependOn(cluster.state(), task));
         cluster.replace(only("db").toBuilder().setStatus(pending.getStatus()).build());
         cluster.node("node1", node -> with(node, "a.com/gpu=0"));
         cluster.run(SETTLE);

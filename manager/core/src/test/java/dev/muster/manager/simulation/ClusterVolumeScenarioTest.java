@@ -23,7 +23,7 @@ import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;
-import dev.muster.manager.storage.CsiWorks;
+import dev.muster.manager.storage.CsiAssignments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,7 @@ class ClusterVolumeScenarioTest {
             cluster.run(Duration.ofSeconds(1));
             for (var node : cluster.state().nodes().values()) {
                 if (!NodeEligibility.unreachable(Optional.of(node))) {
-                    CsiWorks.of(cluster.state(), node.getId()).stream()
+                    CsiAssignments.of(cluster.state(), node.getId()).stream()
                             .filter(work -> work.getType() != CsiWork.Type.USE)
                             .forEach(work -> work(node.getId(), work));
                 }
@@ -106,10 +106,10 @@ class ClusterVolumeScenarioTest {
                         .setId(name)
                         .addAllTopologies(work.getSpec().getRequisiteList()))
                 .build();
-        assertThat(CsiWorks.reported(cluster.state(), "stranger", report, cluster.now()))
+        assertThat(CsiAssignments.reported(cluster.state(), "stranger", report, cluster.now()))
                 .isEmpty();
-        cluster.replace(
-                CsiWorks.reported(cluster.state(), node, report, cluster.now()).orElseThrow());
+        cluster.replace(CsiAssignments.reported(cluster.state(), node, report, cluster.now())
+                .orElseThrow());
     }
 
     private List<Task> tasks(String service, TaskState state) {

@@ -81,8 +81,8 @@ class BackupsTest {
                 .setError("the target is full")
                 .addAllForgotten(snapshots);
 
-        cluster.simulation.replace(
-                Works.reported(cluster.state(), home, report.build()).orElseThrow());
+        cluster.simulation.replace(StorageAssignments.reported(cluster.state(), home, report.build())
+                .orElseThrow());
         cluster.simulation.settle();
 
         assertThat(cluster.volume("data").getBackupsList()).isEmpty();

@@ -307,11 +307,11 @@ class DiskFaultsTest extends DiskScenario {
         standby.silentUntil = Instant.MAX;
         cluster.calls.promote(PromoteVolumeRequest.newBuilder().setName(VOLUME).build());
         simulation.settle();
-        if (Works.of(cluster.state(), standby.node).getFirst().hasPrepare()) {
+        if (StorageAssignments.of(cluster.state(), standby.node).getFirst().hasPrepare()) {
             cluster.work(standby.node);
         }
         pass(installed ? 10 : 0);
-        assertThat(Works.of(cluster.state(), standby.node)).anyMatch(StorageWork::hasInstall);
+        assertThat(StorageAssignments.of(cluster.state(), standby.node)).anyMatch(StorageWork::hasInstall);
         standby.disconnect();
 
         home.boot(home.disk);

@@ -113,7 +113,7 @@ public final class FailoverCluster {
         var node = state().node(id).orElseThrow().toBuilder();
         var before = node.getDescription();
         var description = node.getDescriptionBuilder().setLeases(report).clearStandbyChecks();
-        for (var work : Works.ofStandbyNode(state(), id)) {
+        for (var work : StorageAssignments.ofStandbyNode(state(), id)) {
             standbyNodesFind.ifPresent(
                     check -> description.putStandbyChecks(work.getStandby().getRevisionId(), check));
         }

@@ -383,8 +383,8 @@ class LivingHomeTest {
                 .setWorkId(cluster.work(standby).getFirst().getId())
                 .setError("containerd did not respond")
                 .setSenderFailed(true);
-        simulation.replace(
-                Works.reported(cluster.state(), standby, report.build()).orElseThrow());
+        simulation.replace(StorageAssignments.reported(cluster.state(), standby, report.build())
+                .orElseThrow());
         simulation.settle();
 
         assertThat(cluster.volume("data").getStandbyFailure().getNode()).isEqualTo(home);

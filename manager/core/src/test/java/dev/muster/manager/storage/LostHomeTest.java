@@ -330,10 +330,10 @@ class LostHomeTest {
         assertThat(obstacle()).isEmpty();
         nodes.lose(old.getNodeId(), false);
         nodes.run(20);
-        assertThat(CsiWorks.of(nodes.state(), standby)).isEmpty();
+        assertThat(CsiAssignments.of(nodes.state(), standby)).isEmpty();
         nodes.run(100);
         assertNoSuccessorRuns(old);
-        assertThat(CsiWorks.of(nodes.state(), standby))
+        assertThat(CsiAssignments.of(nodes.state(), standby))
                 .extracting(CsiWork::getType)
                 .contains(CsiWork.Type.DETACH);
 
@@ -343,9 +343,9 @@ class LostHomeTest {
     }
 
     private void finishCsiWork(String nodeId) {
-        for (var work : CsiWorks.of(nodes.state(), nodeId)) {
+        for (var work : CsiAssignments.of(nodes.state(), nodeId)) {
             var report = CsiReport.newBuilder().setWorkId(work.getId()).build();
-            CsiWorks.reported(nodes.state(), nodeId, report, nodes.simulation.now())
+            CsiAssignments.reported(nodes.state(), nodeId, report, nodes.simulation.now())
                     .ifPresent(nodes.simulation::replace);
         }
     }

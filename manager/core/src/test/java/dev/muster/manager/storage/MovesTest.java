@@ -315,7 +315,8 @@ class MovesTest {
                 .setWorkId(cluster.work(to).getFirst().getId())
                 .build();
         assertThat(cluster.state().nodes().keySet())
-                .filteredOn(id -> Works.reported(cluster.state(), id, report).isPresent())
+                .filteredOn(id ->
+                        StorageAssignments.reported(cluster.state(), id, report).isPresent())
                 .containsExactly(to);
     }
 

@@ -141,7 +141,7 @@ final class SimulatedHost {
     /** One second of the node. Any fault can come between the end of a work and its report. */
     void work(SimulatedDisks disks, RandomGenerator random) {
         report();
-        var works = Works.of(simulation.state(), node);
+        var works = StorageAssignments.of(simulation.state(), node);
         results.keySet().retainAll(works.stream().map(StorageWork::getId).toList());
         for (var work : works) {
             if (!work.hasSend() && !results.containsKey(work.getId()) && random.nextBoolean()) {
@@ -153,7 +153,7 @@ final class SimulatedHost {
             var result = results.get(work.getId());
             if (result != null && !isLate() && random.nextInt(4) > 0) {
                 report();
-                Works.reported(simulation.state(), node, result).ifPresent(simulation::replace);
+                StorageAssignments.reported(simulation.state(), node, result).ifPresent(simulation::replace);
             }
         }
     }

@@ -23,7 +23,7 @@ class StandbyImageTest {
     private final FailoverCluster lab = new FailoverCluster(1, 3);
 
     private List<ContainerSpec> asked(String nodeId) {
-        return Works.ofStandbyNode(lab.state(), nodeId).stream()
+        return StorageAssignments.ofStandbyNode(lab.state(), nodeId).stream()
                 .map(work -> work.getStandby().getContainer())
                 .toList();
     }

@@ -128,11 +128,13 @@ public final class StorageCluster {
 
     /** The work that a node can finish, after it has checked that tasks can start. */
     public List<StorageWork> work(String nodeId) {
-        Works.of(state(), nodeId).stream().filter(StorageWork::hasPrepare).forEach(work -> {
-            finish(nodeId, work, cannotStart);
-            simulation.settle();
-        });
-        return Works.of(state(), nodeId).stream()
+        StorageAssignments.of(state(), nodeId).stream()
+                .filter(StorageWork::hasPrepare)
+                .forEach(work -> {
+                    finish(nodeId, work, cannotStart);
+                    simulation.settle();
+                });
+        return StorageAssignments.of(state(), nodeId).stream()
                 .filter(work -> !work.hasSend())
                 .toList();
     }
@@ -151,7 +153,7 @@ public final class StorageCluster {
                 && work.getRetire().getInstalledBy().isEmpty()) {
             work.getVolumesList().forEach(volume -> report(nodeId, volume.getName(), false));
         }
-        Works.reported(state(), nodeId, report.build()).ifPresent(simulation::replace);
+        StorageAssignments.reported(state(), nodeId, report.build()).ifPresent(simulation::replace);
     }
 
     /** Lets the work of all nodes that are up succeed, for twelve seconds. */

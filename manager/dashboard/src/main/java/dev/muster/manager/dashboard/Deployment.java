@@ -18,8 +18,8 @@ import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.stack.KeptStack;
-import dev.muster.manager.dashboard.form.KeptLabels;
+import dev.muster.manager.control.stack.StoredStack;
+import dev.muster.manager.dashboard.form.MissingLabels;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
 import dev.muster.manager.text.Words;
@@ -48,7 +48,7 @@ record Deployment(Calls calls) {
 
     /** The changes that a deployment would make, or what prevents it; and the files and variables that it takes. */
     Preview preview(Form form) {
-        KeptStack kept = kept(form);
+        StoredStack kept = kept(form);
         var edited = edited(form, kept);
         StackInputsView inputs = edited.inputs();
         HiddenValues hidden = edited.hiddenInMessages();
@@ -99,7 +99,7 @@ record Deployment(Calls calls) {
     }
 
     private Preview plan(
-            Form form, KeptStack kept, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
+            Form form, StoredStack kept, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
         if (kept.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
             return new Preview(
                     PlanView.refused(List.of("Its variables, env files and included files have more than "
@@ -139,7 +139,8 @@ record Deployment(Calls calls) {
                                 .service(action.getId())
                                 .getSpec()));
         return file.getServicesList().stream()
-                .flatMap(spec -> Stream.ofNullable(running.get(Names.of(spec))).map(now -> KeptLabels.lines(now, spec)))
+                .flatMap(spec ->
+                        Stream.ofNullable(running.get(Names.of(spec))).map(now -> MissingLabels.lines(now, spec)))
                 .filter(lines -> !lines.isEmpty())
                 .distinct()
                 .collect(Collectors.joining("# And:\n"));
@@ -184,11 +185,11 @@ record Deployment(Calls calls) {
         return form.text("stack") + " is being deployed.";
     }
 
-    private EditedStack edited(Form form, KeptStack kept) {
+    private EditedStack edited(Form form, StoredStack kept) {
         return new EditedStack(form, kept, calls.decryption(form.text("stack").strip()));
     }
 
-    private KeptStack kept(Form form) {
+    private StoredStack kept(Form form) {
         return calls.keptStack(form.text("stack").strip());
     }
 

@@ -4,7 +4,7 @@ import dev.muster.api.StackFile;
 import dev.muster.api.StackInputs;
 import dev.muster.host.SizeText;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.control.stack.StoredStack;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView.Input;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView.Source;
@@ -45,7 +45,7 @@ final class EditedStack {
     private static final Pattern REQUIRED = Pattern.compile("required variable (\\w+) is missing a value");
 
     private final Form form;
-    private final KeptStack kept;
+    private final StoredStack kept;
     private final Decryption decryption;
     private final StackInputs last;
 
@@ -58,7 +58,7 @@ final class EditedStack {
     private final NamedFiles files;
     private final StackFiles.Reading reading;
 
-    EditedStack(Form form, KeptStack kept, Decryption decryption) {
+    EditedStack(Form form, StoredStack kept, Decryption decryption) {
         this.form = form;
         this.kept = kept;
         this.decryption = decryption;
@@ -74,7 +74,7 @@ final class EditedStack {
     }
 
     /** These files, with all else from the last deploy. */
-    static EditedStack stored(String stack, List<StackFile> files, KeptStack kept, Decryption decryption) {
+    static EditedStack stored(String stack, List<StackFile> files, StoredStack kept, Decryption decryption) {
         var fields = new HashMap<>(Map.of("stack", stack, FILE, ""));
         for (int i = 1; i <= Math.min(files.size(), MAX_FILES); i++) {
             fields.put("name" + number(i), files.get(i - 1).getName());

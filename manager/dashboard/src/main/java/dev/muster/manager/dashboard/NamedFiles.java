@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.NamedFile;
-import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.control.stack.StoredStack;
 import dev.muster.manager.dashboard.view.deploy.StackInputsView.Source;
 import dev.muster.stack.load.FileReader;
 import java.io.IOException;
@@ -20,12 +20,12 @@ final class NamedFiles implements FileReader {
     static final String UPLOAD = "upload.";
 
     private final Form form;
-    private final KeptStack kept;
+    private final StoredStack kept;
     private final boolean missingIsEmpty;
     private final Map<String, Source> asked = new LinkedHashMap<>();
 
     /** @param missingIsEmpty lets the reading go on after a missing file, to find the others */
-    NamedFiles(Form form, KeptStack kept, boolean missingIsEmpty) {
+    NamedFiles(Form form, StoredStack kept, boolean missingIsEmpty) {
         this.form = form;
         this.kept = kept;
         this.missingIsEmpty = missingIsEmpty;

@@ -5,7 +5,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackFile;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.gate.Calls;
-import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.control.stack.StoredStack;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.form.Effect;
 import dev.muster.manager.dashboard.form.FileDifference;
@@ -31,7 +31,7 @@ final class StackFileChange {
     /** One service's part of a form. */
     record Update(ServiceSpec before, ServiceSpec after) {}
 
-    private record Edited(KeptStack kept, int index, List<StackFile> files, List<ServiceSpec> services) {}
+    private record Edited(StoredStack kept, int index, List<StackFile> files, List<ServiceSpec> services) {}
 
     private final Calls calls;
     private final List<Update> updates;
@@ -61,7 +61,7 @@ final class StackFileChange {
     }
 
     /** Later files override earlier ones, so they are tried first. */
-    private void edit(KeptStack kept) {
+    private void edit(StoredStack kept) {
         var files = kept.lastDeploy().getFilesList();
         var before = read(kept, files);
         if (before.isEmpty()) {
@@ -92,7 +92,7 @@ final class StackFileChange {
         }
     }
 
-    private Optional<StackSpec> read(KeptStack kept, List<StackFile> files) {
+    private Optional<StackSpec> read(StoredStack kept, List<StackFile> files) {
         return EditedStack.stored(stack, files, kept, calls.decryption(stack))
                                         .reading()
                                         .result()

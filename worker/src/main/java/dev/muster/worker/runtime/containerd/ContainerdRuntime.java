@@ -251,8 +251,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
     }
 
     /** The additional operations that stand-alone containers need. */
-    public KeptContainers kept() {
-        return new KeptContainers(disks, tasks, inputs, host, cdi, this::release);
+    public RestartableContainers kept() {
+        return new RestartableContainers(disks, tasks, inputs, host, cdi, this::release);
     }
 
     private void release(String containerId) {

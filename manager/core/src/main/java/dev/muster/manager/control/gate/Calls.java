@@ -40,7 +40,7 @@ import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.follow.Following;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.PreparedChange;
-import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.control.stack.StoredStack;
 import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
@@ -327,13 +327,13 @@ public record Calls(Control control, HttpCaller caller) {
     }
 
     /** What the cluster keeps for the next deploy of a stack. */
-    public KeptStack keptStack(String stack) {
+    public StoredStack keptStack(String stack) {
         check(ControlCalls.applyStack());
         return control.stacks().kept(stack);
     }
 
     /** Stores a form's change in a stack's files, which now give these services. */
-    public void saveStackFiles(KeptStack read, List<StackFile> files, List<ServiceSpec> services) {
+    public void saveStackFiles(StoredStack read, List<StackFile> files, List<ServiceSpec> services) {
         check(ControlCalls.applyStack());
         control.stacks().saveFiles(read, files, services);
     }

@@ -7,7 +7,7 @@ import dev.muster.api.Names;
 import dev.muster.api.container.SwarmMarks;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.volume.NestedMounts;
-import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
@@ -43,7 +43,7 @@ record ContainerPlanner(
                 boolean nested = NestedMounts.inNamedVolume(container().getMountsList(), target);
                 if (single) {
                     service.putKeptVolumes(target, volume);
-                    KeptMounts.mount(container(), target, volume);
+                    MigratedMounts.mount(container(), target, volume);
                     requireNoEarlier(target, volume);
                 } else if (!service.getAnonymousPathsList().contains(target)) {
                     service.addAnonymousPaths(target);
@@ -61,7 +61,7 @@ record ContainerPlanner(
 
     /** After a return, a deploy in Docker drops the mount, unless the stack file has it. */
     private void requireNoEarlier(String target, String volume) {
-        var earlier = state.cluster().orElseThrow().getKeptVolumesOrDefault(KeptMounts.key(name(), target), volume);
+        var earlier = state.cluster().orElseThrow().getKeptVolumesOrDefault(MigratedMounts.key(name(), target), volume);
         if (!earlier.equals(volume)) {
             differences.add(
                     name() + ":" + target,

@@ -20,7 +20,7 @@ import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
-import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.orchestrator.slot.NewTasks;
@@ -105,7 +105,7 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
         for (var migrated : migration.getServicesList()) {
             migrated.getKeptVolumesMap()
                     .forEach((target, volume) ->
-                            cluster.putKeptVolumes(KeptMounts.key(Names.of(migrated.getSpec()), target), volume));
+                            cluster.putKeptVolumes(MigratedMounts.key(Names.of(migrated.getSpec()), target), volume));
         }
         if (!cluster.build().equals(before)) {
             changes.update(cluster.build());
@@ -194,7 +194,7 @@ record MigratedServices(ClusterState state, ChangeSetBuilder changes, RandomGene
         var leaving = migration.getServicesList().stream()
                 .map(MigratedService::getServiceId)
                 .collect(Collectors.toSet());
-        new WayBack(state, migration)
+        new ReturnToSwarm(state, migration)
                 .rotated().stream()
                         .filter(payload ->
                                 PayloadUse.users(state, payload, leaving).isEmpty())

@@ -46,8 +46,8 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                 groups.stream().filter(one -> !StepOrder.isReturning(one)).toList()) {
             StackCheck.within(
                     "group " + group.getId(),
-                    () -> notes.addAll(
-                            discarded(state, new WayBack(state, group).withRecreated(), request.getDiscardChanges())));
+                    () -> notes.addAll(discarded(
+                            state, new ReturnToSwarm(state, group).withRecreated(), request.getDiscardChanges())));
         }
         if (request.getDryRun()) {
             return Migrations.shown(groups, notes);
@@ -58,7 +58,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                         groups.stream()
                                 .flatMap(group -> Migrations.named(now, group.getId()).stream())
                                 .map(group -> sendBack(
-                                        new WayBack(now, group).withRecreated(),
+                                        new ReturnToSwarm(now, group).withRecreated(),
                                         request,
                                         new MigratedServices(now, changes, random)))
                                 .toList(),
@@ -83,7 +83,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
 
     /** What the return undoes. Refuses a return that cannot work. */
     private List<String> discarded(ClusterState state, Migration group, boolean allowed) {
-        var way = new WayBack(state, group);
+        var way = new ReturnToSwarm(state, group);
         var changes = new ArrayList<>(way.changes());
         if (group.getStarted()) {
             way.requirePossible();

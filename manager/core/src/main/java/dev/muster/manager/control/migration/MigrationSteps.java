@@ -138,10 +138,10 @@ public final class MigrationSteps {
             case PREPARING_RETURN -> {
                 swarm.stop(true);
                 forgetWait(migration);
-                var placed = new WayBack(state, migration).placed();
+                var placed = new ReturnToSwarm(state, migration).placed();
                 new MigratedVolumes(hosts, placed).move(Direction.TO_DOCKER, true);
                 new DockerCheck(hosts, placed).require();
-                var way = new WayBack(transactions.afterwards(), migration);
+                var way = new ReturnToSwarm(transactions.afterwards(), migration);
                 way.requirePossible();
                 way.awaitBackups();
             }

@@ -80,7 +80,7 @@ final class StepOrder {
             case DRAINING -> services.holdPorts(migration, true);
             case STOPPING, RETURNING_VOLUMES, STARTING_SWARM, RETURNED -> {
                 if (!isReturning(migration) || migration.getStep() == Step.PREPARING_RETURN) {
-                    next = new WayBack(services.state(), migration).placed().toBuilder();
+                    next = new ReturnToSwarm(services.state(), migration).placed().toBuilder();
                 }
                 if (migration.getPause() || step != Step.STARTING_SWARM) {
                     services.remove(migration);

@@ -172,7 +172,7 @@ public final class PreparedChange {
                         ofImage.stream(),
                         UndoneChanges.ofImage(state, requested).stream(),
                         AutoscaledCount.warning(state, requested).stream(),
-                        KeptMounts.warnings(state, requested).stream(),
+                        MigratedMounts.warnings(state, requested).stream(),
                         NewSharers.warnings(state, requested).stream())
                 .flatMap(Function.identity())
                 .toList();

@@ -127,7 +127,7 @@ public final class Services {
         var admission = ServiceAdmission.beside(state);
         var resolved = admission
                 .references()
-                .resolve(ImagePins.stored(state, KeptMounts.kept(state, AutoscaledCount.kept(state, spec))));
+                .resolve(ImagePins.stored(state, MigratedMounts.kept(state, AutoscaledCount.kept(state, spec))));
         var stored = state.service(id);
         new RouteAdmission(state, List.of(), Set.of(id), clock.instant()).require(List.of(resolved));
         admission.require(resolved, stored);

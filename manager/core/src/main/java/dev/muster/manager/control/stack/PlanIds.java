@@ -53,7 +53,7 @@ final class PlanIds {
 
     private static String hash(
             ClusterState state, String stack, List<StackAction> actions, List<ServiceSpec> services) {
-        var text = new StringBuilder(new KeptStack(state, stack).version());
+        var text = new StringBuilder(new StoredStack(state, stack).version());
         services.forEach(spec -> text.append(spec.getTask().getContainer().getImage())
                 .append(ImageBuilds.id(spec))
                 .append(String.join("", HookImages.of(spec).toList())));

@@ -26,7 +26,7 @@ import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.EarlierContent;
 import dev.muster.manager.control.service.ImagePins;
-import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
@@ -293,8 +293,8 @@ final class StackPlan {
         StackCheck.within("service " + name, () -> {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
             var resolved = references.resolve(
-                    ImagePins.stored(state, KeptMounts.kept(state, AutoscaledCount.kept(state, spec))));
-            notes.addAll(KeptMounts.warnings(state, spec));
+                    ImagePins.stored(state, MigratedMounts.kept(state, AutoscaledCount.kept(state, spec))));
+            notes.addAll(MigratedMounts.warnings(state, spec));
             AutoscaledCount.warning(state, spec).ifPresent(notes::add);
             AutoscaledCount.unreachableAim(state, spec).ifPresent(notes::add);
             var stored = state.serviceNamed(name);

@@ -295,7 +295,7 @@ public final class Stacks {
     }
 
     /** Stores what a form has changed in the files, and in the services just before. */
-    public void saveFiles(KeptStack read, List<StackFile> files, List<ServiceSpec> services) {
+    public void saveFiles(StoredStack read, List<StackFile> files, List<ServiceSpec> services) {
         transactions.commit("EditStackFile", (state, changes) -> {
             var sources = StackRecords.edit(state, changes, read.lastDeploy(), files, services);
             new DeployHistory(state, changes, sources.getId())
@@ -304,7 +304,7 @@ public final class Stacks {
         });
     }
 
-    public KeptStack kept(String stack) {
-        return new KeptStack(transactions.read(), stack);
+    public StoredStack kept(String stack) {
+        return new StoredStack(transactions.read(), stack);
     }
 }

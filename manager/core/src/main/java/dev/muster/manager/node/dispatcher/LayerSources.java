@@ -11,7 +11,7 @@ import dev.muster.blob.BlobTickets;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.storage.Works;
+import dev.muster.manager.storage.StorageAssignments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -145,7 +145,8 @@ final class LayerSources {
         if (node.isEmpty()) {
             return busy();
         }
-        var named = BlobSource.newBuilder().setNodeId(source.nodeId()).setAddress(Works.address(node.get()));
+        var named =
+                BlobSource.newBuilder().setNodeId(source.nodeId()).setAddress(StorageAssignments.address(node.get()));
         if (!source.ticketKey().isEmpty()) {
             named.setTicket(BlobTickets.issue(source.ticketKey(), nodeId));
         }

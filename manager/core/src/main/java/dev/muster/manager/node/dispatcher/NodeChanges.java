@@ -14,7 +14,7 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.state.object.ObjectKey;
-import dev.muster.manager.storage.CsiWorks;
+import dev.muster.manager.storage.CsiAssignments;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,7 +67,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                     Stream.of(before, after)
                             .flatMap(state ->
                                     Stream.ofNullable(state.clusterVolumes().get(id)))
-                            .flatMap(CsiWorks::nodes)
+                            .flatMap(CsiAssignments::nodes)
                             .forEach(changes.own::add);
                 case KIND_OPERATION ->
                     Stream.of(before, after)
@@ -96,7 +96,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
         if (update.touched().touches(Kind.KIND_SECRET)) {
             after.clusterVolumes().values().stream()
                     .filter(volume -> volume.getSpec().getSecretsCount() > 0)
-                    .flatMap(CsiWorks::nodes)
+                    .flatMap(CsiAssignments::nodes)
                     .forEach(changes.own::add);
         }
         return changes;

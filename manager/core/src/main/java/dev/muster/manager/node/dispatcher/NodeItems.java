@@ -25,8 +25,8 @@ import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
-import dev.muster.manager.storage.CsiWorks;
-import dev.muster.manager.storage.Works;
+import dev.muster.manager.storage.CsiAssignments;
+import dev.muster.manager.storage.StorageAssignments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -257,7 +257,7 @@ final class NodeItems {
     /** The items that no task needs: the networks in which the node has an address, its work on volumes, and the leases that it grants. */
     static SortedMap<ItemKey, Assignment> ofNode(ClusterState state, String nodeId) {
         var items = new TreeMap<ItemKey, Assignment>();
-        for (var work : CsiWorks.of(state, nodeId)) {
+        for (var work : CsiAssignments.of(state, nodeId)) {
             items.put(
                     new ItemKey(AssignmentKey.Type.CSI_WORK, work.getId()),
                     Assignment.newBuilder().setCsiWork(work).build());
@@ -267,7 +267,9 @@ final class NodeItems {
                     ItemKey.lease(grant.getTaskId()),
                     Assignment.newBuilder().setLease(grant).build());
         }
-        Stream.concat(Works.of(state, nodeId).stream(), Works.ofStandbyNode(state, nodeId).stream())
+        Stream.concat(
+                        StorageAssignments.of(state, nodeId).stream(),
+                        StorageAssignments.ofStandbyNode(state, nodeId).stream())
                 .forEach(work -> items.put(
                         ItemKey.work(work.getId()),
                         Assignment.newBuilder().setStorageWork(work).build()));

@@ -24,8 +24,8 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.proposal.Proposer;
 import dev.muster.manager.state.proposal.ReadFailedException;
-import dev.muster.manager.storage.CsiWorks;
-import dev.muster.manager.storage.Works;
+import dev.muster.manager.storage.CsiAssignments;
+import dev.muster.manager.storage.StorageAssignments;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -191,11 +191,11 @@ final class NodeReports {
 
     /** The node has finished work on volumes. Empty if there is nothing to record. */
     Optional<ProposalResult> worked(String nodeId, StorageReport report) {
-        return record(state -> Works.reported(state, nodeId, report));
+        return record(state -> StorageAssignments.reported(state, nodeId, report));
     }
 
     Optional<ProposalResult> worked(String nodeId, CsiReport report) {
-        return record(state -> CsiWorks.reported(state, nodeId, report, clock.instant()));
+        return record(state -> CsiAssignments.reported(state, nodeId, report, clock.instant()));
     }
 
     private Optional<ProposalResult> record(Function<ClusterState, Optional<? extends Message>> change) {

@@ -5,7 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.JobRuns;
-import dev.muster.api.service.KeptRuns;
+import dev.muster.api.service.RunRetention;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** Stops the tasks of a job's earlier iterations, and removes all but those of {@link KeptRuns}. Pure. */
+/** Stops the tasks of a job's earlier iterations, and removes all but those of {@link RunRetention}. Pure. */
 final class EarlierRuns {
     /** Changes in one change set. */
     private static final int CHUNK = 500;
@@ -28,8 +28,8 @@ final class EarlierRuns {
                 .flatMap(slot -> slot.values().stream())
                 .filter(task -> JobRuns.isEarlier(job, task))
                 .toList();
-        var kept = KeptRuns.of(job.getJobStatus().getSchedule()).stream()
-                .flatMap(run -> KeptRuns.tasks(run, earlier).stream().limit(KeptRuns.MAX_TASKS))
+        var kept = RunRetention.of(job.getJobStatus().getSchedule()).stream()
+                .flatMap(run -> RunRetention.tasks(run, earlier).stream().limit(RunRetention.MAX_TASKS))
                 .map(Task::getId)
                 .collect(Collectors.toSet());
         var changed = new ArrayList<Task>();

@@ -12,7 +12,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.service.fit.KeptPlaces;
+import dev.muster.manager.service.fit.ReservedPlaces;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -130,7 +130,7 @@ public final class HistoryReconciler implements ControlLoop {
         var needed = slot.isAlive() ? slot.lostPredecessor() : slot.newest();
         var deletable = slot.tasks().stream()
                 .filter(task -> isOver(task) && !needed.equals(Optional.of(task)) && !isWatched(service, slot, task))
-                .filter(task -> !KeptPlaces.dependOn(state, task))
+                .filter(task -> !ReservedPlaces.dependOn(state, task))
                 .toList();
         return deletable.subList(
                 0, (int) Math.min(deletable.size(), slot.tasks().size() - limit));

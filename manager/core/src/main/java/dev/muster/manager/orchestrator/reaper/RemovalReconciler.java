@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
  * Completes removals, in this order: a service that is being removed has all its tasks stopped; a task that is to be
  * removed is deleted once it has stopped or never had a node; then the service with its revisions; then a network that
  * nothing uses any more. Revisions are deleted when nothing refers to them and there are newer ones
- * ({@link KeptRevisions}).
+ * ({@link RevisionRetention}).
  */
 public final class RemovalReconciler implements ControlLoop {
     /** Changes in one change set. */
@@ -63,7 +63,7 @@ public final class RemovalReconciler implements ControlLoop {
     }
 
     private static Collection<Service> touched(ClusterState state, Touched touched) {
-        if (touched.everything() || KeptRevisions.surplusAnywhere(state)) {
+        if (touched.everything() || RevisionRetention.surplusAnywhere(state)) {
             return state.services().values();
         }
         return touched.services().stream()
@@ -115,7 +115,7 @@ public final class RemovalReconciler implements ControlLoop {
     }
 
     private void deleteRevisions(ClusterState state, Service service, Instant now, List<ChangeSet> changeSets) {
-        for (var revision : KeptRevisions.surplus(state, service)) {
+        for (var revision : RevisionRetention.surplus(state, service)) {
             // A separate change set, so that a task created from this revision at the same time blocks only this
             // deletion.
             changeSets.add(new ChangeSetBuilder(now, name()).delete(revision).build());

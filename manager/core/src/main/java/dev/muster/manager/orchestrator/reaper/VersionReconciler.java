@@ -82,7 +82,7 @@ public final class VersionReconciler implements ControlLoop {
                 && !StackDeploys.keep(state, annotations, key.id())
                 && state.revisionsUsing(key).values().stream()
                         .noneMatch(revision -> state.service(revision.getServiceId())
-                                .filter(service -> named || KeptRevisions.inUse(state, service, revision))
+                                .filter(service -> named || RevisionRetention.inUse(state, service, revision))
                                 .isPresent());
     }
 }

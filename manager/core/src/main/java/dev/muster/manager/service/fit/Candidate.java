@@ -38,7 +38,7 @@ public final class Candidate {
 
     private final ClusterState state;
     private final Node node;
-    private final KeptPlaces places;
+    private final ReservedPlaces places;
     private final Set<String> gone;
     private final NodeLoad load;
     private final Map<String, Integer> placedByService = new HashMap<>();
@@ -48,11 +48,11 @@ public final class Candidate {
     private int leaving;
     private boolean exact;
     private @Nullable Map<HostPort, Set<String>> hostPorts;
-    private @Nullable List<KeptPlace> kept;
+    private @Nullable List<ReservedPlace> kept;
     private boolean withheld;
 
     /** @param gone tasks that count as ended */
-    Candidate(ClusterState state, Node node, KeptPlaces places, Collection<Task> gone) {
+    Candidate(ClusterState state, Node node, ReservedPlaces places, Collection<Task> gone) {
         this.state = state;
         this.node = node;
         this.places = places;
@@ -124,9 +124,9 @@ public final class Candidate {
     }
 
     /** Whether a task of the group leaves enough for the places that are kept for other slots. */
-    boolean leavesKeptPlaces(TaskGroup group, Optional<Task> former) {
+    boolean leavesReservedPlaces(TaskGroup group, Optional<Task> former) {
         var others = keptFrom(group);
-        if (others.stream().anyMatch(KeptPlace::standsBy) && onlyReplaces(group, former)) {
+        if (others.stream().anyMatch(ReservedPlace::standsBy) && onlyReplaces(group, former)) {
             others = others.stream().filter(place -> !place.standsBy()).toList();
         }
         if (others.isEmpty()) {
@@ -150,9 +150,9 @@ public final class Candidate {
         Predicate<Task> makesRoom = task -> isHere(task)
                 && TaskStates.holds(task)
                 && task.getServiceId().equals(group.serviceId())
-                && KeptPlace.between(task, state.revision(task), group.revision())
+                && ReservedPlace.between(task, state.revision(task), group.revision())
                                 .claim()
-                        == KeptPlace.Claim.RETURNS;
+                        == ReservedPlace.Claim.RETURNS;
         return former.filter(makesRoom).isPresent()
                 || gone.stream()
                                 .flatMap(id -> state.task(id).stream())
@@ -162,7 +162,7 @@ public final class Candidate {
     }
 
     /** The places that a task of the group has to leave room for. */
-    List<KeptPlace> keptFrom(TaskGroup group) {
+    List<ReservedPlace> keptFrom(TaskGroup group) {
         if (kept().isEmpty()) {
             return List.of();
         }
@@ -174,7 +174,7 @@ public final class Candidate {
                 .toList();
     }
 
-    private List<KeptPlace> kept() {
+    private List<ReservedPlace> kept() {
         if (kept == null) {
             kept = new ArrayList<>(places.on(node.getId()));
         }
@@ -182,7 +182,7 @@ public final class Candidate {
     }
 
     /** A task that is still stopping holds the resources of its place itself. */
-    private FreeResources freeBeside(List<KeptPlace> others, Resources wanted, Optional<Task> former) {
+    private FreeResources freeBeside(List<ReservedPlace> others, Resources wanted, Optional<Task> former) {
         if (wanted.getGenericCount() > 0 || load.stoppingTasks() > 0 || former.isPresent()) {
             readTasks();
         }
@@ -190,7 +190,7 @@ public final class Candidate {
                 .orElse(free)
                 .beside(others.stream()
                         .filter(place -> !holdsHere(place.task()))
-                        .map(KeptPlace::reserved)
+                        .map(ReservedPlace::reserved)
                         .toList());
     }
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /** The nodes of one pass. A node is read when it is first asked for: most passes need few. Mutable, one thread. */
 public final class Candidates {
     private final ClusterState state;
-    private final KeptPlaces places;
+    private final ReservedPlaces places;
     private final Map<String, Candidate> read = new HashMap<>();
     private final Map<String, Set<Candidate>> chosenByService = new HashMap<>();
     private List<Candidate> all = List.of();
@@ -37,7 +37,7 @@ public final class Candidates {
 
     public Candidates(ClusterState state) {
         this.state = state;
-        this.places = new KeptPlaces(state);
+        this.places = new ReservedPlaces(state);
         this.ranking = state.nodeRanking();
     }
 

@@ -23,13 +23,13 @@ import java.util.function.Predicate;
  */
 public final class Fit {
     private final ClusterState state;
-    private final KeptPlaces places;
+    private final ReservedPlaces places;
     private final NodeAddresses addresses;
     private final VolumeUsers users;
 
     public Fit(ClusterState state) {
         this.state = state;
-        this.places = new KeptPlaces(state);
+        this.places = new ReservedPlaces(state);
         this.addresses = new NodeAddresses(state);
         this.users = new VolumeUsers(state);
     }
@@ -91,7 +91,7 @@ public final class Fit {
         var group = TaskGroup.ofNext(
                 state, state.revision(service.getId(), service.getRevision()).orElseThrow(), slot);
         var ignored = Set.of(Code.MAX_REPLICAS, Code.VOLUME_HELD, Code.NO_ADDRESS, Code.MOUNT_FAILED);
-        var filters = NodeFilter.ignoringKeptPlaces(state, group, addresses, new ClusterVolumePool(state));
+        var filters = NodeFilter.ignoringReservedPlaces(state, group, addresses, new ClusterVolumePool(state));
         return new NextTask(
                 group,
                 filters.stream()

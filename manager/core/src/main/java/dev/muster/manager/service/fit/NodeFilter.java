@@ -82,7 +82,7 @@ public record NodeFilter(
     /** The filters that matter to the group, in the order in which they are asked. */
     public static List<NodeFilter> of(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
-        var filters = ignoringKeptPlaces(state, group, addresses, volumes);
+        var filters = ignoringReservedPlaces(state, group, addresses, volumes);
         if (group.needsRoom()) {
             filters.add(keptPlaces(state, group));
         }
@@ -90,7 +90,7 @@ public record NodeFilter(
     }
 
     /** Those that give the same answer for each slot. */
-    public static List<NodeFilter> ignoringKeptPlaces(
+    public static List<NodeFilter> ignoringReservedPlaces(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var filters = new ArrayList<NodeFilter>();
         filters.add(ready());
@@ -257,7 +257,7 @@ public record NodeFilter(
     private static NodeFilter keptPlaces(ClusterState state, TaskGroup group) {
         return new NodeFilter(
                 Code.RESOURCES,
-                (candidate, former) -> candidate.leavesKeptPlaces(group, former),
+                (candidate, former) -> candidate.leavesReservedPlaces(group, former),
                 false,
                 "room kept for another task on 1 node",
                 "room kept for other tasks on %d nodes",

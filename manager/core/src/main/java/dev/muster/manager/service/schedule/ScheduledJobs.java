@@ -10,7 +10,7 @@ import dev.muster.api.label.Label;
 import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.label.ValueType;
 import dev.muster.api.service.JobRuns;
-import dev.muster.api.service.KeptRuns;
+import dev.muster.api.service.RunRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +101,7 @@ public final class ScheduledJobs {
     public static void addResult(Service.Builder job, JobRun.Builder run, Instant at) {
         var status = status(job).addResults(run.setEndedAt(Timestamps.of(at)));
         if (status.getResultsCount() > MAX_RESULTS) {
-            var kept = new ArrayList<>(KeptRuns.of(status));
+            var kept = new ArrayList<>(RunRetention.of(status));
             JobRuns.lastOutcome(job.build()).ifPresent(kept::add);
             int oldest = 0;
             while (kept.contains(status.getResults(oldest))) {

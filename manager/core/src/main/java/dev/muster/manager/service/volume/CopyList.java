@@ -173,23 +173,23 @@ public final class CopyList {
     }
 
     /** The other node whose volume of that name is all that the home should have: its disk in another host, or a clone of it. */
-    public static Optional<String> elsewhere(ClusterState state, Volume volume) {
+    public static Optional<String> otherNodeWithData(ClusterState state, Volume volume) {
         if (!volume.hasVersion()) {
             return LegacyVolumes.namesake(state, volume);
         }
-        return allElsewhere(state, volume).map(ReportedVolume::getNodeId).findFirst();
+        return reportsWithData(state, volume).map(ReportedVolume::getNodeId).findFirst();
     }
 
-    /** A further node whose volume has the same generation as that of {@link #elsewhere}. Nothing shows which is newer. */
-    static Optional<String> alsoElsewhere(ClusterState state, Volume volume) {
-        var best = allElsewhere(state, volume).limit(2).toList();
+    /** A further node whose volume has the same generation as that of {@link #otherNodeWithData}. Nothing shows which is newer. */
+    static Optional<String> secondNodeWithData(ClusterState state, Volume volume) {
+        var best = reportsWithData(state, volume).limit(2).toList();
         return best.size() == 2
                         && best.getFirst().getVersion().equals(best.getLast().getVersion())
                 ? Optional.of(best.getLast().getNodeId())
                 : Optional.empty();
     }
 
-    private static Stream<ReportedVolume> allElsewhere(ClusterState state, Volume volume) {
+    private static Stream<ReportedVolume> reportsWithData(ClusterState state, Volume volume) {
         var name = volume.getName();
         return state.volumeIndex().reportedAs(name, volume.getVersion().getId()).values().stream()
                 .filter(found -> DataCheck.of(volume.getVersion(), found) == DataCheck.OK)
@@ -227,7 +227,7 @@ public final class CopyList {
     public static boolean isGivenUp(ClusterState state, Volume volume) {
         return volume.getImplicit()
                 && VolumeState.of(state, volume).isOutOfReach()
-                && elsewhere(state, volume).isEmpty();
+                && otherNodeWithData(state, volume).isEmpty();
     }
 
     /** Whether the node is to set its volume aside, because that has another home now. */

@@ -177,7 +177,7 @@ public record NewestCopy(
     /** Whether another node has the volume itself, with data that is at least as new as the copies. */
     public boolean isBetterElsewhere() {
         return VolumeState.of(state, volume).isUnusable()
-                && (CopyList.elsewhere(state, volume).isPresent()
+                && (CopyList.otherNodeWithData(state, volume).isPresent()
                         || !withEarlierState().isEmpty());
     }
 

@@ -117,7 +117,7 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
         if (!VolumeRecords.isSingle(volume) || VolumeState.of(state, volume).isAtHome()) {
             return Optional.empty();
         }
-        return CopyList.elsewhere(state, volume)
+        return CopyList.otherNodeWithData(state, volume)
                 .filter(id -> VolumeRecords.hasHome(volume) && !NodeEligibility.unreachable(state.node(id)));
     }
 

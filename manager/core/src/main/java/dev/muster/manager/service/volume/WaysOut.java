@@ -40,7 +40,7 @@ final class WaysOut {
         if (reach.isAlive()) {
             cause += ", but " + reach.text();
         }
-        if (elsewhere()) {
+        if (isOnOtherNode()) {
             return advice(cause);
         }
         boolean hadData = !LegacyVolumes.isChecked(state, volume)
@@ -113,7 +113,7 @@ final class WaysOut {
                     "first save what its running task has written on " + home
                             + ", which no copy has, for example with a dump or `muster cp`");
         }
-        if (elsewhere()) {
+        if (isOnOtherNode()) {
             if (ways.getLast().action() == Action.ADOPT
                     && ways.getLast().nodeId().equals(volume.getHome())) {
                 return advice(cause);
@@ -229,8 +229,8 @@ final class WaysOut {
     }
 
     /** Whether another node that is up has the home's data. */
-    private boolean elsewhere() {
-        var other = CopyList.elsewhere(state, volume);
+    private boolean isOnOtherNode() {
+        var other = CopyList.otherNodeWithData(state, volume);
         var later = CopyList.madeAnew(state, volume);
         if (!VolumeRecords.isSingle(volume) || (other.isEmpty() && later.isEmpty())) {
             return false;
@@ -245,7 +245,7 @@ final class WaysOut {
             adopt(id, "use the newer volume of that name on " + there);
             return true;
         }
-        var twin = CopyList.alsoElsewhere(state, volume);
+        var twin = CopyList.secondNodeWithData(state, volume);
         // A higher generation does not prove later writes: a move that fails while it installs the data leaves one too.
         boolean laterCopy = newest.isAheadOf(id);
         twin.map(node -> "those on " + reference(node))

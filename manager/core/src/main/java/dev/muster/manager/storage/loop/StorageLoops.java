@@ -11,7 +11,7 @@ public final class StorageLoops {
     public static List<ControlLoop> loops() {
         return List.of(
                 new RecordReconciler(),
-                new DueReconciler(),
+                new StorageScheduleReconciler(),
                 new OperationReconciler(),
                 new LeaseReconciler(),
                 new FailoverReconciler());

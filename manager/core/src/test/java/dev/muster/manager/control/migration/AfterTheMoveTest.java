@@ -19,7 +19,7 @@ import dev.muster.api.StartServiceRequest;
 import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;
@@ -294,7 +294,7 @@ class AfterTheMoveTest {
                 .remove(RemoveServiceRequest.newBuilder().setId("shop_db").build());
         lab.cluster.run(Duration.ofMinutes(1));
 
-        assertThat(KeptMounts.kept(lab.cluster.state(), inFile.build())
+        assertThat(MigratedMounts.kept(lab.cluster.state(), inFile.build())
                         .getTask()
                         .getContainer()
                         .getMountsList())

@@ -18,7 +18,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
 import dev.muster.api.Ulimit;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.control.service.KeptMounts;
+import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.simulation.Specs;
 import java.util.List;
@@ -228,7 +228,7 @@ class DifferencesTest {
     }
 
     private static ServiceSpec.Builder withMount(ServiceSpec.Builder spec, String volume) {
-        KeptMounts.mount(spec.getTaskBuilder().getContainerBuilder(), "/state", volume);
+        MigratedMounts.mount(spec.getTaskBuilder().getContainerBuilder(), "/state", volume);
         return spec;
     }
 

@@ -22,7 +22,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.Operations;
-import dev.muster.manager.storage.Works;
+import dev.muster.manager.storage.StorageAssignments;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -130,7 +130,7 @@ class RandomDisruptionsTest {
 
         private void finishWork() {
             for (var node : cluster.state().nodes().keySet()) {
-                Works.of(cluster.state(), node).stream()
+                StorageAssignments.of(cluster.state(), node).stream()
                         .filter(work -> !work.hasSend()
                                 && !NodeEligibility.isDown(cluster.state().node(node)))
                         .forEach(work -> quorum.storage().finish(node, work, ""));

@@ -56,8 +56,8 @@ public final class RaftMeta {
                     Long.toString(term));
         }
         var members = log.resolve(MEMBERS);
-        var kept = new KeptMembers(group).read();
-        if (Files.exists(members) && KeptMembers.readWhole(members).isEmpty() && kept.isPresent()) {
+        var kept = new MembersFile(group).read();
+        if (Files.exists(members) && MembersFile.readWhole(members).isEmpty() && kept.isPresent()) {
             AtomicFiles.replace(members, kept.get());
             LOG.log(WARNING, "{0} was lost on a full disk; it is restored from the stored copy", members);
         }

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard.view.logs;
 
 import dev.muster.api.JobRun;
 import dev.muster.api.Task;
-import dev.muster.api.service.KeptRuns;
+import dev.muster.api.service.RunRetention;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
@@ -177,8 +177,8 @@ public record LogsView(
                     .setIteration(Long.parseLong(name.substring(dot + RUN.length())))
                     .build();
             return state.serviceNamed(name.substring(0, dot)).stream()
-                    .flatMap(job -> KeptRuns.tasks(run, state.tasksByService(job.getId())).stream())
-                    .limit(KeptRuns.MAX_READ)
+                    .flatMap(job -> RunRetention.tasks(run, state.tasksByService(job.getId())).stream())
+                    .limit(RunRetention.MAX_READ)
                     .map(Task::getId)
                     .toList();
         }

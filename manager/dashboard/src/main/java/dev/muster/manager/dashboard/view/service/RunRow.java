@@ -6,7 +6,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.service.JobRuns;
-import dev.muster.api.service.KeptRuns;
+import dev.muster.api.service.RunRetention;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
@@ -37,8 +37,8 @@ public record RunRow(
         var byRun = model.state().tasksByService(job.getId()).stream()
                 .collect(Collectors.groupingBy(Task::getJobIteration));
         return JobRuns.newestFirst(job).stream()
-                .map(run ->
-                        row(model, job, run, KeptRuns.tasks(run, byRun.getOrDefault(run.getIteration(), List.of()))))
+                .map(run -> row(
+                        model, job, run, RunRetention.tasks(run, byRun.getOrDefault(run.getIteration(), List.of()))))
                 .toList();
     }
 
@@ -94,8 +94,8 @@ public record RunRow(
                     .map(node -> Nodes.name(node) + " is down")
                     .orElse("A node was removed");
         }
-        if (tasks.size() > KeptRuns.MAX_READ) {
-            return KeptRuns.MAX_READ + " of " + tasks.size() + " tasks";
+        if (tasks.size() > RunRetention.MAX_READ) {
+            return RunRetention.MAX_READ + " of " + tasks.size() + " tasks";
         }
         return tasks.size() > 1 ? tasks.size() + " tasks" : "";
     }

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The work that nodes have in the current step of operations. Pure. */
-public final class Works {
+public final class StorageAssignments {
     private static final int DEFAULT_PORT = 2377;
     private static final int MAX_ERROR = 1000;
 
-    private Works() {}
+    private StorageAssignments() {}
 
     /** A node's work. It has the password of the volumes' repository only while it needs it. */
     public static List<StorageWork> of(ClusterState state, String nodeId) {

@@ -13,12 +13,12 @@ import dev.muster.api.Task;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.SharedImages;
+import dev.muster.manager.storage.StorageAssignments;
 import dev.muster.manager.storage.StorageCluster;
-import dev.muster.manager.storage.Works;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class WayBackTest {
+class ReturnToSwarmTest {
     private final MigrationLab lab = new MigrationLab();
     private final ToySwarm swarm = lab.swarm;
 
@@ -52,7 +52,7 @@ class WayBackTest {
 
         storage.move("data", "node3");
         lab.cluster.settle();
-        assertThat(Works.of(lab.cluster.state(), "node3")
+        assertThat(StorageAssignments.of(lab.cluster.state(), "node3")
                         .getFirst()
                         .getPrepare()
                         .getContainersOrThrow("shop_db")

@@ -12,7 +12,7 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.api.volume.StorageOperations;
-import dev.muster.manager.service.fit.KeptPlace.Claim;
+import dev.muster.manager.service.fit.ReservedPlace.Claim;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
@@ -36,15 +36,15 @@ import org.jspecify.annotations.Nullable;
  * for slots whose data an operation brings there, and for slots that would fail over there. They follow from tasks and
  * operations, so nothing has to release them. Caches its results; one thread, one state.
  */
-public final class KeptPlaces {
+public final class ReservedPlaces {
     private final ClusterState state;
-    private final Map<String, List<KeptPlace>> byNode = new HashMap<>();
+    private final Map<String, List<ReservedPlace>> byNode = new HashMap<>();
     private @Nullable Map<String, List<StorageOperation>> operationsByTarget;
     private @Nullable Map<String, List<Task>> waitingByVolume;
 
     private @Nullable Map<String, List<Task>> leasedByStandbyNode;
 
-    KeptPlaces(ClusterState state) {
+    ReservedPlaces(ClusterState state) {
         this.state = state;
     }
 
@@ -58,12 +58,12 @@ public final class KeptPlaces {
                         && wanted(state, task).isPresent());
     }
 
-    List<KeptPlace> on(String nodeId) {
+    List<ReservedPlace> on(String nodeId) {
         return byNode.computeIfAbsent(nodeId, this::find);
     }
 
-    private List<KeptPlace> find(String nodeId) {
-        var places = new ArrayList<KeptPlace>();
+    private List<ReservedPlace> find(String nodeId) {
+        var places = new ArrayList<ReservedPlace>();
         var standingBy = standingBy(nodeId);
         // The node may have too little room for a failover. That must not cost any slot the place that it has had.
         boolean anySlot = !standingBy.isEmpty();
@@ -92,21 +92,21 @@ public final class KeptPlaces {
         return places;
     }
 
-    private List<KeptPlace> standingBy(String nodeId) {
+    private List<ReservedPlace> standingBy(String nodeId) {
         if (leasedByStandbyNode == null) {
             leasedByStandbyNode = state.selections().failoverServices().keySet().stream()
                     .flatMap(id -> state.slots(id).values().stream())
                     .flatMap(slot -> namingStandbyNode(slot.values()).stream())
                     .collect(Collectors.groupingBy(task -> task.getLease().getStandbyNode()));
         }
-        var places = new ArrayList<KeptPlace>();
+        var places = new ArrayList<ReservedPlace>();
         for (var task : leasedByStandbyNode.getOrDefault(nodeId, List.of())) {
             if (SlotNames.tasksAround(state, task).stream()
                     .noneMatch(other -> isPlaced(other) && other.getNodeId().equals(nodeId))) {
                 var home = NodeEligibility.unreachable(state.node(task.getNodeId())) ? "" : task.getNodeId();
                 wanted(state, task)
-                        .ifPresent(
-                                next -> places.add(KeptPlace.whole(Claim.STANDS_BY, next, state.revision(next), home)));
+                        .ifPresent(next ->
+                                places.add(ReservedPlace.whole(Claim.STANDS_BY, next, state.revision(next), home)));
             }
         }
         return places;
@@ -121,18 +121,18 @@ public final class KeptPlaces {
     }
 
     /** @param anySlot also if the slot has neither data nor devices there */
-    private static Optional<KeptPlace> leftBy(ClusterState state, Task last, boolean anySlot) {
+    private static Optional<ReservedPlace> leftBy(ClusterState state, Task last, boolean anySlot) {
         boolean briefly = anySlot || last.getAssignedResourcesList().stream().anyMatch(DeviceNames::isDevice);
         if (!wasPlaced(last)
                 || !(briefly || HomeVolumes.hasLocal(state.revision(last).getTask()))) {
             return Optional.empty();
         }
         var slot = SlotNames.tasksAround(state, last);
-        if (slot.stream().anyMatch(KeptPlaces::isPlaced)) {
+        if (slot.stream().anyMatch(ReservedPlaces::isPlaced)) {
             return Optional.empty();
         }
         var next = wanted(state, last).orElse(null);
-        var newest = slot.stream().filter(KeptPlaces::wasPlaced).max(Comparator.comparing(TaskTimes::created));
+        var newest = slot.stream().filter(ReservedPlaces::wasPlaced).max(Comparator.comparing(TaskTimes::created));
         if (next == null || !newest.equals(Optional.of(last)) || next.getJobIteration() != last.getJobIteration()) {
             return Optional.empty();
         }
@@ -142,7 +142,7 @@ public final class KeptPlaces {
                 && !next.getStatus().getErr().isEmpty()
                 && next.getStatus().getReason().getCode() != Code.VOLUME_HELD;
         if ((briefly && !refused) || needsDataOf(state, next, last)) {
-            return Optional.of(KeptPlace.between(last, state.revision(last), state.revision(next)));
+            return Optional.of(ReservedPlace.between(last, state.revision(last), state.revision(next)));
         }
         return Optional.empty();
     }
@@ -173,7 +173,7 @@ public final class KeptPlaces {
         return VolumeRecords.held(state, revision, last.getSlot(), last.getNodeId());
     }
 
-    private Optional<KeptPlace> arriving(StorageOperation operation, Task task, Claim claim) {
+    private Optional<ReservedPlace> arriving(StorageOperation operation, Task task, Claim claim) {
         var next = wanted(state, task).orElse(null);
         if (next == null || Collections.disjoint(exclusive(state, next), StorageOperations.names(operation))) {
             return Optional.empty();
@@ -183,7 +183,7 @@ public final class KeptPlaces {
                 return Optional.empty();
             }
         }
-        return Optional.of(KeptPlace.whole(claim, next, state.revision(next), ""));
+        return Optional.of(ReservedPlace.whole(claim, next, state.revision(next), ""));
     }
 
     /** The newest task of the same slot that is to run, or that has ended and may still be restarted. */

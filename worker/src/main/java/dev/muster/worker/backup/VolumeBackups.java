@@ -39,8 +39,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Backs up volumes, fetches them from backups, and prunes the repository. Each work is safe to repeat. Thread-safe. */
-public final class BackupWorks {
-    private static final System.Logger LOG = System.getLogger(BackupWorks.class.getName());
+public final class VolumeBackups {
+    private static final System.Logger LOG = System.getLogger(VolumeBackups.class.getName());
 
     /** Enough for the dump of a large database. */
     private static final Duration BEFORE_LIMIT = Duration.ofHours(1);
@@ -60,7 +60,7 @@ public final class BackupWorks {
     private final Function<Repository, Restic> repositories;
     private final InstantSource clock;
 
-    BackupWorks(
+    VolumeBackups(
             StorageLayout layout,
             VolumeGenerations generations,
             Cloner clones,
@@ -82,7 +82,7 @@ public final class BackupWorks {
             Path dataDir,
             Supplier<String> nodeId,
             InstantSource clock) {
-        var works = new BackupWorks(
+        var works = new VolumeBackups(
                 storage.layout(),
                 storage.generations(),
                 storage.clones()::make,

@@ -11,11 +11,11 @@ import java.util.List;
  * Decides which revisions of a service stay: those that the service or a task refers to, and the most recent ones, for
  * display and rollback. If managers have little memory left, only the first kind stays. Pure.
  */
-final class KeptRevisions {
+final class RevisionRetention {
     /** How many revisions are kept for users, including those in use. */
     private static final int HISTORY = 10;
 
-    private KeptRevisions() {}
+    private RevisionRetention() {}
 
     /** Whether this is the service's current or previous revision, or one that a task was made from. */
     static boolean inUse(ClusterState state, Service service, ServiceRevision revision) {

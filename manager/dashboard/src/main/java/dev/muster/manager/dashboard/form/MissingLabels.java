@@ -6,8 +6,8 @@ import dev.muster.api.label.VolumeLabels;
 import java.util.Set;
 
 /** The lines with which a stack file keeps the routes, backups and standby copies that a service has now. Pure. */
-public final class KeptLabels {
-    private KeptLabels() {}
+public final class MissingLabels {
+    private MissingLabels() {}
 
     /** Only for labels that the file lacks, and for volumes that it still mounts. Empty if there are none. */
     public static String lines(ServiceSpec running, ServiceSpec inFile) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node keeps the logs of a task for as long as the managers keep the task. */
-class KeptRunsScenarioTest {
+class RunRetentionScenarioTest {
     private static final int RUNS = 36;
 
     @ParameterizedTest(name = "seed {0}, global {1}, {2} tasks")

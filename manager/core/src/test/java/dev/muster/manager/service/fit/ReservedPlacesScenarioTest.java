@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database, and a task with a higher priority that waits for its room. Each node has 4 CPUs and 8 GiB. */
-class KeptPlacesScenarioTest {
+class ReservedPlacesScenarioTest {
     private static final Duration LONG = Duration.ofSeconds(40);
 
     private final StorageCluster cluster = new StorageCluster(7);

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @EnabledIf(value = "hasRestic", disabledReason = "restic is not installed")
-class BackupWorksTest {
+class VolumeBackupsTest {
     private BackupLab lab;
 
     @BeforeEach

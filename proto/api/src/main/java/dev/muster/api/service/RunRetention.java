@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Which earlier runs of a scheduled job keep tasks, and so their logs on the nodes. The limits hold however often the
  * job runs, and on however many nodes. The latest run keeps all its tasks until the next one begins. Pure.
  */
-public final class KeptRuns {
+public final class RunRetention {
     /** Of the last runs, and again of the last failed ones. */
     public static final int MAX_RUNS = 5;
 
@@ -27,7 +27,7 @@ public final class KeptRuns {
     public static final String LIMITS = "the last " + MAX_RUNS + " runs and the last " + MAX_RUNS
             + " failed runs keep their logs, of up to " + MAX_TASKS + " tasks each";
 
-    private KeptRuns() {}
+    private RunRetention() {}
 
     /** The results whose tasks stay. */
     public static List<JobRun> of(ScheduleStatusOrBuilder status) {

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.random.RandomGenerator;
 
 /** Begins the backups, standby copies and prunings that are due. Missed times make one run. */
-final class DueReconciler implements ControlLoop {
+final class StorageScheduleReconciler implements ControlLoop {
     @Override
     public String name() {
         return "storage-schedule";
@@ -28,6 +28,6 @@ final class DueReconciler implements ControlLoop {
                 || !Collections.disjoint(touched.roomierNodes(), touched.ids(Kind.KIND_NODE));
         return state.volumes().isEmpty() || !relevant
                 ? Decision.NOTHING
-                : new DuePass(state, now, random, name()).decide();
+                : new StorageSchedulePass(state, now, random, name()).decide();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param task of the slot: the one that had the place, or any other if the slot arrives
  * @param home only for a standby place, while the slot's node is up: the id of that node
  */
-record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports, String home) {
+record ReservedPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports, String home) {
     private static final Comparator<Task> PRECEDENCE =
             Comparator.comparing(Task::getServiceId).thenComparingLong(Task::getSlot);
 
@@ -50,13 +50,13 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
     }
 
     /** All that a task of the revision needs. */
-    static KeptPlace whole(Claim claim, Task task, ServiceRevision revision, String home) {
-        return new KeptPlace(
+    static ReservedPlace whole(Claim claim, Task task, ServiceRevision revision, String home) {
+        return new ReservedPlace(
                 claim, task, revision.getTask().getResources().getReservations(), HostPort.of(revision), home);
     }
 
     /** What the last task had, as far as the next one needs it. */
-    static KeptPlace between(Task last, ServiceRevision before, ServiceRevision next) {
+    static ReservedPlace between(Task last, ServiceRevision before, ServiceRevision next) {
         var had = before.getTask().getResources().getReservations();
         var needs = next.getTask().getResources().getReservations();
         var kept = needs.toBuilder()
@@ -67,7 +67,7 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
         }
         var ports = new HashSet<>(HostPort.of(next));
         boolean grows = ports.retainAll(HostPort.of(before)) || !kept.build().equals(needs);
-        return new KeptPlace(grows ? Claim.GROWS : Claim.RETURNS, last, kept.build(), ports, "");
+        return new ReservedPlace(grows ? Claim.GROWS : Claim.RETURNS, last, kept.build(), ports, "");
     }
 
     boolean standsBy() {
@@ -78,7 +78,7 @@ record KeptPlace(Claim claim, Task task, Resources reserved, Set<HostPort> ports
      * Slots that would lose their node together need room together, so one of them has to look for another standby node.
      * Once that node is lost, the first to fail over gets the room.
      */
-    boolean yieldsTo(KeptPlace other) {
+    boolean yieldsTo(ReservedPlace other) {
         return claim.yieldsTo(other.claim)
                 || (!home.isEmpty() && home.equals(other.home) && PRECEDENCE.compare(other.task, task) < 0);
     }

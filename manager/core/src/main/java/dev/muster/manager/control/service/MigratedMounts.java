@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * A migration turns an anonymous volume into a named one, of which the stack file knows nothing. While that volume
  * exists, a stack's service of that name mounts it, unless the request mounts something else there. Pure.
  */
-public final class KeptMounts {
-    private KeptMounts() {}
+public final class MigratedMounts {
+    private MigratedMounts() {}
 
     /** The requested spec with the mounts that are to be stored. */
     public static ServiceSpec kept(ClusterState state, ServiceSpec requested) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * The operations for containers that outlive their processes and run again: on their files, their input and their
  * changeable limits. Thread safe.
  */
-public final class KeptContainers {
+public final class RestartableContainers {
     private final ContainerDisks disks;
     private final ContainerTasks tasks;
     private final InputPipes inputs;
@@ -23,7 +23,7 @@ public final class KeptContainers {
     private final CdiDirectories cdi;
     private final Consumer<String> release;
 
-    KeptContainers(
+    RestartableContainers(
             ContainerDisks disks,
             ContainerTasks tasks,
             InputPipes inputs,

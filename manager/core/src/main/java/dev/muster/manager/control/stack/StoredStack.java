@@ -15,11 +15,11 @@ import java.util.Optional;
  * What the cluster keeps for the next deploy of a stack, in one state. It has values of variables and contents of
  * secrets: these may go into a deploy, and into no answer. Pure.
  */
-public final class KeptStack {
+public final class StoredStack {
     private final ClusterState state;
     private final String name;
 
-    KeptStack(ClusterState state, String name) {
+    StoredStack(ClusterState state, String name) {
         this.state = state;
         this.name = name;
     }

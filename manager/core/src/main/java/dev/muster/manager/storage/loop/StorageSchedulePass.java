@@ -42,8 +42,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One pass of {@link DueReconciler}. One thread. */
-final class DuePass {
+/** One pass of {@link StorageScheduleReconciler}. One thread. */
+final class StorageSchedulePass {
     private static final Duration BACKUP_RETRY = Duration.ofMinutes(5);
     private static final Duration ADOPTION_RETRY = Duration.ofSeconds(10);
 
@@ -72,7 +72,7 @@ final class DuePass {
     private Optional<Instant> wakeup = Optional.empty();
     private Optional<Map<String, List<VolumeGroup.Use>>> uses = Optional.empty();
 
-    DuePass(ClusterState state, Instant now, RandomGenerator random, String origin) {
+    StorageSchedulePass(ClusterState state, Instant now, RandomGenerator random, String origin) {
         this.state = state;
         this.now = now;
         this.random = random;
@@ -151,7 +151,7 @@ final class DuePass {
     private void leaveClonesBehind(Volume volume) {
         if (volume.hasVersion()
                 && canCopy(StorageOperation.Type.ADOPT, volume)
-                && CopyList.elsewhere(state, volume).isPresent()
+                && CopyList.otherNodeWithData(state, volume).isPresent()
                 && active.stream()
                         .filter(one -> one.getType() != StorageOperation.Type.RETIRE
                                 && one.getStep() != StorageOperation.Step.STARTING)

@@ -16,14 +16,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The work that nodes have for cluster volumes, and what their reports change. Pure. */
-public final class CsiWorks {
+public final class CsiAssignments {
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final int MAX_ERROR = 1000;
 
     /** CSI limits each map to 4 KiB. */
     private static final int MAX_REPORT_BYTES = 32 << 10;
 
-    private CsiWorks() {}
+    private CsiAssignments() {}
 
     /** The nodes that have work for the volume. */
     public static Stream<String> nodes(ClusterVolume volume) {

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a group's data is in this cluster, and what its return would leave behind. Pure. */
-record WayBack(ClusterState state, Migration migration) {
+record ReturnToSwarm(ClusterState state, Migration migration) {
     /** The migration with the nodes on which its volumes return, and on which the swarm has to start its services. */
     Migration placed() {
         var placed = migration.toBuilder();
