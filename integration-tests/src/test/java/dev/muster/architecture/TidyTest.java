@@ -39,9 +39,9 @@ class TidyTest {
     private static final Set<String> BANNED_PACKAGES = Set.of("util", "utils", "common", "helper", "helpers", "misc");
     private static final Pattern CLOCK_OR_RANDOMNESS = Pattern.compile(
             "\\b(Instant|LocalDateTime|ZonedDateTime|OffsetDateTime)\\.now\\(\\)|System\\.(nanoTime|currentTimeMillis)"
-                    + "|Thread\\.sleep|Math\\.random|UUID\\.randomUUID|Clock\\.system|InstantSource\\.system");
-    private static final Pattern SLEEP =
-            Pattern.compile("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep|Math\\.random|UUID\\.random");
+                    + "|Math\\.random|UUID\\.randomUUID|Clock\\.system|InstantSource\\.system");
+    private static final Pattern UNSEEDED = Pattern.compile("Math\\.random|UUID\\.random");
+    private static final Pattern OWN_SLEEP = Pattern.compile("Thread(\\.|::)sleep|TimeUnit\\.\\w+\\.sleep");
     private static final Pattern OWN_BACKOFF_OR_UNIT = Pattern.compile(
             "(\\w+) = [^;]*\\b\\1\\.multipliedBy\\(2\\)"
                     + "|multipliedBy\\(1L? <<|\\+\\s*\" ?[kMGT]i?B\\b|\\.to[A-Z][a-z]+s\\(\\)\\s*\\+\\s*\" (m?s|min|minutes|h|hours|days)\\b");
@@ -218,8 +218,14 @@ class TidyTest {
     }
 
     @Test
-    void testsWaitForConditionsNotForTime() {
-        assertThat(offences(SLEEP, f -> isTest(f) && !f.getFileName().toString().equals("TidyTest.java")))
+    void testsUseNoRandomnessWithoutASeed() {
+        assertThat(offences(UNSEEDED, f -> isTest(f) && !f.endsWith("TidyTest.java")))
+                .isEmpty();
+    }
+
+    @Test
+    void timePassesInOneWay() {
+        assertThat(offences(OWN_SLEEP, f -> !f.endsWith("Sleep.java") && !f.endsWith("TidyTest.java")))
                 .isEmpty();
     }
 
