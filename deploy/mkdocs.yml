@@ -35,6 +35,7 @@ nav:
       - operating.md
       - certificates.md
       - production.md
+      - security.md
   - Services:
       - services.md
       - recipes.md
@@ -86,5 +87,6 @@ nav:
       - api.md
       - daemon.md
       - speed.md
+      - tested.md
       - upgrade-notes.md
       - architecture.md
