@@ -15,7 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows the manual's tutorial on three empty hosts. Only the addresses, the domain and the certificate authority are replaced. */
+/**
+ * Follows the manual's tutorial on three empty hosts. Only the addresses, the domain, the certificate authority and the
+ * backup target are replaced. The target is a directory that all hosts share.
+ */
 @OnCluster(managers = 3, empty = true)
 @Tag("group.install")
 class TutorialIT {
@@ -26,7 +29,11 @@ class TutorialIT {
     void everyCommandDoesWhatThePageShows(TestCluster cluster) throws IOException {
         Path deb = TestCluster.debianPackage();
         Files.copy(deb, cluster.file(1, "/root/" + deb.getFileName()));
+        Path backups = Files.createDirectory(cluster.dir().resolve("backups"));
+        Files.writeString(cluster.file(1, "/root/s3-keys.env"), "AWS_ACCESS_KEY_ID=unused\n");
+        Files.writeString(cluster.file(1, "/root/slack-url.txt"), "http://web.outside.test/\n");
         String page = Files.readString(PAGE)
+                .replace("s3:https://s3.example.com/muster --credentials s3_keys", backups.toString())
                 .replace("example.com", "routes.test")
                 .replace("--acme-email", cluster.startAcme() + " --acme-email");
         Files.writeString(cluster.file(1, "/root/.curlrc"), "cacert = " + cluster.acmeRoot() + "\n");
