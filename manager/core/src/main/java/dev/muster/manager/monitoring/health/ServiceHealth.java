@@ -1,5 +1,7 @@
 package dev.muster.manager.monitoring.health;
 
+import static dev.muster.manager.monitoring.health.ServiceCondition.other;
+
 import dev.muster.api.Explained;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
@@ -17,6 +19,7 @@ import dev.muster.api.service.JobRuns;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
+import dev.muster.manager.monitoring.health.ServiceCondition.Type;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.dependency.Dependencies;
@@ -32,7 +35,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Whether a service is healthy and, if not, why and since when. Its mark is never {@link Mark#OK} while fewer tasks run
@@ -42,7 +44,6 @@ import java.util.stream.Stream;
  * @param since when the trouble began; when the service was created if there is none
  * @param reason a sentence; empty if there is no trouble
  * @param cause the error behind the reason; {@link Cause#NONE} if there is none
- * @param status in a few words: {@code healthy}, {@code starting}, {@code has a paused update}
  * @param validUntil when this changes by the passing of time alone
  */
 public record ServiceHealth(
@@ -55,22 +56,13 @@ public record ServiceHealth(
         String reason,
         Cause cause,
         boolean updating,
-        String status,
+        ServiceCondition condition,
         Instant validUntil) {
     /** How long tasks may be missing without a reason: they are created just after the service is changed. */
     private static final Duration CREATION = Duration.ofSeconds(10);
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    public static final String UNMATCHED = "waiting for a matching node";
-
-    private static final String IN_PROGRESS = "in progress";
-    private static final String FAILED = "failed";
-    private static final String DISMISSED = "dismissed after a failure";
-    private static final String FAILING = "failing";
-    private static final String UNKNOWN = "has a task whose health is unknown";
-    private static final String ROUTE_TROUBLE = "has a route with a problem";
 
     public static ServiceHealth of(ClusterState state, Service service, Instant now) {
         var found = ignoringDismissal(state, service, now);
@@ -79,7 +71,17 @@ public record ServiceHealth(
 
     private ServiceHealth dismissed() {
         return new ServiceHealth(
-                id, name, running, desired, Mark.OFF, since, "", Cause.NONE, updating, DISMISSED, validUntil);
+                id,
+                name,
+                running,
+                desired,
+                Mark.OFF,
+                since,
+                "",
+                Cause.NONE,
+                updating,
+                ServiceCondition.DISMISSED,
+                validUntil);
     }
 
     static ServiceHealth ignoringDismissal(ClusterState state, Service service, Instant now) {
@@ -102,7 +104,7 @@ public record ServiceHealth(
                 failed.map(run -> Words.sentence(JobRuns.describe(run))).orElse(""),
                 Cause.NONE,
                 false,
-                failed.isPresent() ? FAILED : "scheduled",
+                failed.isPresent() ? ServiceCondition.FAILED : other("scheduled"),
                 Instant.MAX);
     }
 
@@ -115,7 +117,7 @@ public record ServiceHealth(
                 + service.getStopped().getBy() + " since " + MINUTE.format(since);
         String name = service.getSpec().getAnnotations().getName();
         return new ServiceHealth(
-                service.getId(), name, left, 0, Mark.OFF, since, "", Cause.NONE, false, status, Instant.MAX);
+                service.getId(), name, left, 0, Mark.OFF, since, "", Cause.NONE, false, other(status), Instant.MAX);
     }
 
     private static ServiceHealth wanted(ClusterState state, Service service, Instant now) {
@@ -132,55 +134,60 @@ public record ServiceHealth(
         boolean unexplained = missing && starting.isEmpty() && !(job && counts.getRunning() > 0);
         // The first pre_start has time limits of its own.
         boolean empty = running == 0 && missing && !job && (!Hooks.isUnfinished(service) || service.hasPreviousSpec());
-        var lateAt = unexplained
-                ? Timestamps.instant(service.getMeta().getUpdatedAt()).plus(CREATION)
-                : starting.filter(_ -> empty).map(SlotHealth::lateAt).orElse(Instant.MAX);
-        var trouble = ServiceTrouble.of(state, service, slots, now)
-                .or(() -> now.isBefore(lateAt)
-                        ? Optional.empty()
-                        : Optional.of(starting.map(ServiceTrouble::slowStart)
-                                .orElseGet(() -> ServiceTrouble.unexplained(state, service))));
-        var activity = activity(service)
-                .or(() -> starting.map(ServiceHealth::activity))
-                .or(() -> Optional.of(job ? IN_PROGRESS : "starting").filter(_ -> missing));
+        var lateAt = Instant.MAX;
+        if (unexplained) {
+            lateAt = Timestamps.instant(service.getMeta().getUpdatedAt()).plus(CREATION);
+        } else if (empty && starting.isPresent()) {
+            lateAt = starting.get().lateAt();
+        }
+        var trouble = ServiceTrouble.of(state, service, slots, now);
+        if (trouble.isEmpty() && !now.isBefore(lateAt)) {
+            trouble = Optional.of(starting.map(ServiceTrouble::slowStart)
+                    .orElseGet(() -> ServiceTrouble.unexplained(state, service)));
+        }
+        var activity = activity(service).or(() -> starting.map(ServiceHealth::activity));
         Mark mark;
-        String status;
+        ServiceCondition condition;
         if (trouble.isPresent()) {
             mark = desired > 0 && serving(slots) + ended + counts.getCompleted() == 0 ? Mark.BAD : Mark.WARN;
-            status = troubleStatus(state, service, slots)
+            boolean onlyUnknown = missing && running + ended + unknown(slots) >= desired;
+            condition = failure(state, service, slots)
                     .orElse(
-                            missing && running + ended + unknown(slots) >= desired
-                                    ? UNKNOWN
-                                    : trouble.get().headline());
-        } else if (activity.isPresent()) {
+                            onlyUnknown
+                                    ? ServiceCondition.HEALTH_UNKNOWN
+                                    : other(trouble.get().headline()));
+        } else if (activity.isPresent() || missing) {
             mark = Mark.RUN;
-            status = job && !Hooks.isUnfinished(service) ? IN_PROGRESS : activity.get();
-        } else if (ended > 0 || desired == 0) {
+            condition = job && !Hooks.isUnfinished(service)
+                    ? ServiceCondition.IN_PROGRESS
+                    : other(activity.orElse("starting"));
+        } else if (ended > 0) {
             mark = Mark.OFF;
-            var idle = Dependencies.matchesNoNode(state, service) ? UNMATCHED : "stopped";
-            status = ended == 0 ? idle : running == 0 ? "finished" : "partly finished";
+            condition = other(running == 0 ? "finished" : "partly finished");
+        } else if (desired == 0) {
+            mark = Mark.OFF;
+            condition = Dependencies.matchesNoNode(state, service) ? ServiceCondition.UNMATCHED : other("stopped");
         } else {
             mark = Mark.OK;
-            status = !job ? "healthy" : counts.getRunning() > 0 ? IN_PROGRESS : "complete";
+            condition =
+                    job && counts.getRunning() > 0 ? ServiceCondition.IN_PROGRESS : other(job ? "complete" : "healthy");
         }
-        var validUntil = Stream.concat(
-                        SlotHealth.of(slots, Kind.RESTARTING).map(slot -> SlotHealth.healthyAt(slot.task())),
-                        Stream.of(now.isBefore(lateAt) ? lateAt : Instant.MAX))
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+        var validUntil = SlotHealth.of(slots, Kind.RESTARTING)
+                .map(slot -> SlotHealth.healthyAt(slot.task()))
+                .reduce(now.isBefore(lateAt) ? lateAt : Instant.MAX, (a, b) -> a.isBefore(b) ? a : b);
         return new ServiceHealth(
                 service.getId(),
                 service.getSpec().getAnnotations().getName(),
                 running,
                 desired,
-                status.equals(FAILED) ? Mark.BAD : mark,
+                condition.type() == Type.FAILED ? Mark.BAD : mark,
                 trouble.map(ServiceTrouble::since)
                         .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
                 trouble.map(one -> Words.sentence(one.reason()) + ServiceTrouble.ofMembers(state, service, slots, now))
                         .orElse(""),
                 trouble.map(ServiceTrouble::cause).orElse(Cause.NONE),
                 isUpdating(service),
-                status,
+                condition,
                 validUntil);
     }
 
@@ -214,8 +221,10 @@ public record ServiceHealth(
         if (RebalanceRule.isOpen(service)) {
             return Optional.of("rebalancing");
         }
-        return Optional.of(UpdateMessages.isRollback(service.getUpdateStatus()) ? "rolling back" : "updating")
-                .filter(_ -> isUpdating(service));
+        if (!isUpdating(service)) {
+            return Optional.empty();
+        }
+        return Optional.of(UpdateMessages.isRollback(service.getUpdateStatus()) ? "rolling back" : "updating");
     }
 
     private static String activity(SlotHealth starting) {
@@ -224,10 +233,13 @@ public record ServiceHealth(
     }
 
     /** A job, or a service whose end others wait for, is meant to complete, so its running tasks say nothing. */
-    private static Optional<String> troubleStatus(ClusterState state, Service service, List<SlotHealth> slots) {
-        return SlotHealth.failing(slots)
-                .filter(_ -> Mode.of(service).job() || Dependencies.isToComplete(state, service))
-                .map(slot -> TaskStates.active(slot.task()) ? FAILING : FAILED);
+    private static Optional<ServiceCondition> failure(ClusterState state, Service service, List<SlotHealth> slots) {
+        var failing = SlotHealth.failing(slots);
+        if (failing.isEmpty() || !(Mode.of(service).job() || Dependencies.isToComplete(state, service))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                TaskStates.active(failing.get().task()) ? ServiceCondition.FAILING : ServiceCondition.FAILED);
     }
 
     /**
@@ -253,40 +265,50 @@ public record ServiceHealth(
                 text,
                 why,
                 updating,
-                ROUTE_TROUBLE,
+                ServiceCondition.ROUTE_TROUBLE,
                 validUntil);
+    }
+
+    /** Its condition in a few words. */
+    public String status() {
+        return condition.text();
+    }
+
+    /** Whether no task is desired because no node meets its constraints. */
+    public boolean isUnmatched() {
+        return condition.type() == Type.UNMATCHED;
     }
 
     /** Whether its mark comes from a route, and not from its tasks. */
     public boolean isRouteTrouble() {
-        return status.equals(ROUTE_TROUBLE);
+        return condition.type() == Type.ROUTE_TROUBLE;
     }
 
     /** Whether it is meant to complete, and has failed for good. */
     public boolean hasGivenUp() {
-        return status.equals(FAILED);
+        return condition.type() == Type.FAILED;
     }
 
     /** Whether it is meant to complete, and fails. */
     public boolean isFailedJob() {
-        return status.equals(FAILED) || status.equals(FAILING);
+        return condition.type() == Type.FAILED || condition.type() == Type.FAILING;
     }
 
     /** What follows its name in a sentence: {@code has 2 of 3 running}, {@code has failed}. */
     public String predicate() {
-        return switch (status) {
+        return switch (condition.type()) {
             case FAILED -> "has failed";
             case ROUTE_TROUBLE ->
                 mark == Mark.BAD ? "has a route that does not work" : "has a route that needs attention";
-            case UNKNOWN -> status;
+            case HEALTH_UNKNOWN -> status();
             case FAILING -> "keeps failing";
-            default -> mark.isTrouble() && !isShort() ? status : "has " + counts();
+            default -> mark.isTrouble() && !isShort() ? status() : "has " + counts();
         };
     }
 
     /** Whether no task is desired: it was stopped, or scaled to 0. */
     public boolean isStopped() {
-        return mark == Mark.OFF && desired == 0 && !status.equals(DISMISSED);
+        return mark == Mark.OFF && desired == 0 && condition.type() != Type.DISMISSED;
     }
 
     /** Whether fewer tasks run than desired. */
@@ -306,7 +328,7 @@ public record ServiceHealth(
 
     /** Whether it is a job whose tasks run. */
     public boolean isRunningJob() {
-        return status.equals(IN_PROGRESS);
+        return condition.type() == Type.IN_PROGRESS;
     }
 
     /** The task whose failure is the reason of the trouble; empty if it has another reason. */
@@ -350,7 +372,7 @@ public record ServiceHealth(
                                 : paused && service.hasPreviousSpec()
                                         ? "Go back with `muster service rollback " + name
                                                 + "`, or continue with `muster service update " + name + "`."
-                                        : wayBack(service, known) + fix(service, known))
+                                        : rollbackAdvice(service, known) + fix(service, known))
                 .setReason(known.stored().reason())
                 .setAttempt(paused ? service.getLatestRevision() + " paused" : "")
                 .build());
@@ -363,7 +385,7 @@ public record ServiceHealth(
     }
 
     /** The ways to get a lost volume back would replace data that the old tasks still have. */
-    private String wayBack(Service service, Cause cause) {
+    private String rollbackAdvice(Service service, Cause cause) {
         boolean otherMounts = service.hasPreviousSpec()
                 && !service.getPreviousSpec()
                         .getTask()

@@ -30,9 +30,7 @@ public final class ServiceSummaries {
         if (health.desired() > 0) {
             return "Tasks that end are not started again.";
         }
-        return health.status().equals(ServiceHealth.UNMATCHED)
-                ? "No node meets its constraints."
-                : "No task is desired.";
+        return health.isUnmatched() ? "No node meets its constraints." : "No task is desired.";
     }
 
     /** The summary of services of which none is in trouble; empty if all are healthy. */
@@ -64,8 +62,7 @@ public final class ServiceSummaries {
         if (some.isEmpty()) {
             return Optional.empty();
         }
-        String status = statuses(
-                some.stream().map(one -> one.status().equals(ServiceHealth.UNMATCHED) ? one.status() : "stopped"));
+        String status = statuses(some.stream().map(one -> one.isUnmatched() ? one.status() : "stopped"));
         String which =
                 (some.size() == 1 ? some.getFirst().name() + " is " : some.size() + " services are ") + status + ".";
         return Optional.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.Mark;
+import dev.muster.manager.monitoring.health.ServiceCondition;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,17 @@ class ServiceSummariesTest {
             String sentence,
             String more) {
         var health = new ServiceHealth(
-                "id", "web", running, desired, mark, Instant.EPOCH, reason, Cause.NONE, false, status, Instant.MAX);
+                "id",
+                "web",
+                running,
+                desired,
+                mark,
+                Instant.EPOCH,
+                reason,
+                Cause.NONE,
+                false,
+                ServiceCondition.other(status),
+                Instant.MAX);
         Summary summary = ServiceSummaries.of(health, risk);
         assertThat(summary.sentence()).isEqualTo(sentence);
         assertThat(summary.more()).isEqualTo(more);
