@@ -142,7 +142,7 @@ public final class StorageAssignments {
             var containers = work.getPrepareBuilder();
             prepared(state, operation)
                     .forEach(revision -> containers
-                            .putContainers(revision.getServiceName(), toCheck(revision))
+                            .putContainers(revision.getServiceName(), withoutSecrets(toCheck(revision)))
                             .putRevisionIds(revision.getServiceName(), revision.getId()));
             return Optional.of(work.build());
         }
