@@ -11,6 +11,7 @@ import dev.muster.api.Generation;
 import dev.muster.api.NodeRole;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
+import dev.muster.host.Sleep;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.mount.MountTable;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -139,7 +139,7 @@ class WorkerCrashRealTest {
     private void crash(int times, List<AssignmentChange> everything, Start afterwards) throws IOException {
         assign(everything);
         for (int i = 1; i <= times; i++) {
-            LockSupport.parkNanos(Duration.ofMillis(50 + random.nextInt(1500)).toNanos());
+            Sleep.sleep(Duration.ofMillis(50 + random.nextInt(1500)));
             restart(i < times ? this::launch : afterwards);
             assign(everything);
         }

@@ -28,4 +28,20 @@ class SleepTest {
             assertThat(Thread.interrupted()).isTrue();
         }
     }
+
+    @Test
+    void anInterruptCanBecomeAnException() {
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> Sleep.interruptibly(Duration.ofDays(1))).isInstanceOf(InterruptedException.class);
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @Test
+    void aPauseOfACleanUpLastsOnAnInterruptedThread() {
+        long start = System.nanoTime();
+        Thread.currentThread().interrupt();
+        Sleep.despiteInterrupt(Duration.ofMillis(50));
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(50));
+    }
 }

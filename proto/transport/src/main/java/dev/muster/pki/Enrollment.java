@@ -8,6 +8,7 @@ import dev.muster.api.IssueCertificateResponse;
 import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.RootCertificateRequest;
 import dev.muster.host.Backoff;
+import dev.muster.host.Sleep;
 import dev.muster.pki.EnrollmentFailure.Reason;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -23,7 +24,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
@@ -188,7 +188,7 @@ public final class Enrollment {
                 }
             }
             var left = wait.toNanos() - (nanoTime.getAsLong() - began);
-            if (left <= 0 || Thread.currentThread().isInterrupted()) {
+            if (left <= 0 || !Sleep.trySleep(Duration.ofNanos(Math.min(left, pause.toNanos())))) {
                 throw new EnrollmentFailure(
                         Reason.UNREACHABLE,
                         answered
@@ -197,7 +197,6 @@ public final class Enrollment {
                                         + ". Check the address, and that port " + ManagerAddress.DEFAULT_PORT
                                         + "/tcp is open between the hosts");
             }
-            LockSupport.parkNanos(this, Math.min(left, pause.toNanos()));
             pause = PAUSES.next(pause);
         }
     }

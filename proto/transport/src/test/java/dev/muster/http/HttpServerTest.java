@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
+import dev.muster.host.Sleep;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
@@ -21,11 +22,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,7 +158,7 @@ class HttpServerTest {
             long before = -1;
             while (written.get() != before) {
                 before = written.get();
-                java.util.concurrent.locks.LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+                Sleep.sleep(Duration.ofMillis(200));
             }
             assertThat(written.get()).as("written while nobody reads").isLessThan(8L * 1024 * 1024);
             long read = 0;
@@ -206,7 +207,7 @@ class HttpServerTest {
             try (RawClient client = connect()) {
                 client.send("GET /long/" + size + " HTTP/1.1\r\nConnection: close\r\n\r\n");
                 // The client is slow. A longer or shorter pause cannot make a correct server fail.
-                LockSupport.parkNanos(100_000_000);
+                Sleep.sleep(Duration.ofMillis(100));
                 var all = new String(client.in().readAllBytes(), UTF_8);
                 assertThat(all.substring(all.length() - 7)).as("%d bytes", size).isEqualTo("\r\n0\r\n\r\n");
             }

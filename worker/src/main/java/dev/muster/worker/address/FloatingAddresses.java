@@ -5,6 +5,7 @@ import dev.muster.api.AddressReport;
 import dev.muster.api.AddressReport.Role;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.SessionMessage;
+import dev.muster.host.Sleep;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.route.RouteProxy;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -120,7 +120,7 @@ public final class FloatingAddresses {
                                 .setProblem("an internal error has occurred: see the log of musterd")
                                 .build())
                         .toList());
-                LockSupport.parkNanos(PAUSE.multipliedBy(3).toNanos());
+                Sleep.despiteInterrupt(PAUSE.multipliedBy(3));
             }
         } while (goesOn());
     }

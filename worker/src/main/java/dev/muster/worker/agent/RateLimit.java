@@ -1,6 +1,7 @@
 package dev.muster.worker.agent;
 
-import java.util.concurrent.locks.LockSupport;
+import dev.muster.host.Sleep;
+import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
@@ -25,13 +26,8 @@ final class RateLimit {
     void pass(int bytes) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            long wait = nanosUntil(bytes);
-            while (wait > 0) {
-                if (Thread.interrupted()) {
-                    throw new InterruptedException();
-                }
-                LockSupport.parkNanos(this, wait);
-                wait = nanosUntil(bytes);
+            for (long wait = nanosUntil(bytes); wait > 0; wait = nanosUntil(bytes)) {
+                Sleep.interruptibly(Duration.ofNanos(wait));
             }
             allowance -= bytes;
         } finally {

@@ -7,6 +7,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.host.Program;
 import dev.muster.host.SearchPath;
+import dev.muster.host.Sleep;
 import dev.muster.host.Tool;
 import dev.muster.worker.backup.ResticErrors.Cause;
 import dev.muster.worker.backup.ResticWatch.Limits;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -300,7 +300,7 @@ public final class Restic {
                 return exit;
             }
             if (attempt > 1) {
-                LockSupport.parkNanos(patience.lockPause().toNanos());
+                Sleep.interruptibly(patience.lockPause());
             }
             unlock();
         }

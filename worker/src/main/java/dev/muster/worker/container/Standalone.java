@@ -4,6 +4,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.Timestamps;
 import dev.muster.api.container.Signals;
+import dev.muster.host.Sleep;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.lock.StateLock;
@@ -15,7 +16,6 @@ import dev.muster.worker.task.StopOrder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The life cycle of one stand-alone container. Users' commands come from any thread and run one at a time. Its own
@@ -142,7 +142,7 @@ public final class Standalone {
                     more = step();
                 } catch (RuntimeException e) {
                     warn(e);
-                    LockSupport.parkNanos(PAUSE.toNanos());
+                    Sleep.interruptibly(PAUSE);
                 }
             }
         } catch (InterruptedException e) {

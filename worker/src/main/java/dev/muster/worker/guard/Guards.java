@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Task;
 import dev.muster.api.container.ContainerIds;
+import dev.muster.host.Sleep;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.process.PidFile;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -129,7 +130,7 @@ public final class Guards implements AutoCloseable {
         var guard = guard(containerId);
         while (guard(containerId).filter(Guard::holds).isPresent()) {
             guard.ifPresent(Guard::noteFreeze);
-            pause();
+            Sleep.interruptibly(Guard.POLL);
         }
         return guard.map(Guard::freezes).orElse(0L);
     }
@@ -141,13 +142,9 @@ public final class Guards implements AutoCloseable {
             if (!left.isPositive() || !cgroup.hasProcesses()) {
                 return false;
             }
-            pause();
+            Sleep.interruptibly(Guard.POLL);
         }
         return true;
-    }
-
-    private static void pause() throws InterruptedException {
-        new StateLock().await(() -> false, Guard.POLL);
     }
 
     /** Kills what is left of the task, and then removes its guard and its cgroup. */

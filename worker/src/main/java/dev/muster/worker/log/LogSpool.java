@@ -2,6 +2,7 @@ package dev.muster.worker.log;
 
 import dev.muster.api.Driver;
 import dev.muster.host.FileTrees;
+import dev.muster.host.Sleep;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -213,7 +213,9 @@ public final class LogSpool implements ContainerLogs {
                     eraseRemoved();
                 }
                 grown.removeIf(each -> !pump(each));
-                LockSupport.parkNanos(grown.isEmpty() ? PAUSE.toNanos() : 0);
+                if (grown.isEmpty()) {
+                    Sleep.interruptibly(PAUSE);
+                }
             } catch (InterruptedException | ClosedWatchServiceException e) {
                 return;
             }

@@ -3,6 +3,7 @@ package dev.muster.worker.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.Sleep;
 import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -74,23 +74,29 @@ public record PidFile(Path file, List<String> arguments) {
         end(ProcessHandle::destroyForcibly, KILL_TIMEOUT);
     }
 
+    /** An interrupt does not shorten the wait: a server would be killed in the middle of its orderly end. */
     private boolean end(Consumer<ProcessHandle> signal, Duration atMost) {
         var all = all();
         all.forEach(signal);
-        return await(
-                () -> all.stream()
-                        .allMatch(
-                                process -> ProcessStat.startTime(process.pid()).isEmpty()),
-                atMost);
-    }
-
-    /** Polls for a change in another process. Only the pauses count as time, so a busy host gets longer. */
-    public static boolean await(BooleanSupplier condition, Duration atMost) {
-        for (long left = atMost.dividedBy(POLL); !condition.getAsBoolean(); left--) {
-            if (left == 0 || Thread.currentThread().isInterrupted()) {
+        for (long left = atMost.dividedBy(POLL); all.stream().anyMatch(PidFile::runs); left--) {
+            if (left == 0) {
                 return false;
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.despiteInterrupt(POLL);
+        }
+        return true;
+    }
+
+    private static boolean runs(ProcessHandle process) {
+        return ProcessStat.startTime(process.pid()).isPresent();
+    }
+
+    /** Polls for a change in another process. Only the pauses count as time, so a busy host gets longer. An interrupt ends it. */
+    public static boolean await(BooleanSupplier condition, Duration atMost) {
+        for (long left = atMost.dividedBy(POLL); !condition.getAsBoolean(); left--) {
+            if (left == 0 || !Sleep.trySleep(POLL)) {
+                return false;
+            }
         }
         return true;
     }

@@ -1,8 +1,10 @@
 package dev.muster.worker.route;
 
 import dev.muster.host.Program;
+import dev.muster.host.Sleep;
 import dev.muster.worker.process.PidFile;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /** The HAProxy processes of one directory. They outlive the daemon. One thread. */
 record ProxyProcesses(Path directory) {
@@ -92,7 +93,9 @@ record ProxyProcesses(Path directory) {
                 throw e;
             }
             socket.close();
-            LockSupport.parkNanos(POLL.toNanos());
+            if (!Sleep.trySleep(POLL)) {
+                throw new InterruptedIOException("interrupted while waiting for HAProxy");
+            }
         }
         throw new IOException("an old HAProxy does not release its socket");
     }

@@ -3,6 +3,7 @@ package dev.muster.worker.route;
 import dev.muster.api.PortConfig;
 import dev.muster.api.ProxyStatus;
 import dev.muster.api.RouteTraffic;
+import dev.muster.host.Sleep;
 import dev.muster.metrics.Families;
 import dev.muster.net.OverlayTables;
 import dev.muster.worker.lock.StateLock;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -149,7 +149,7 @@ public final class RouteProxy {
                 publish(ProxyStatus.newBuilder()
                         .setProblem("an internal error: see the log of musterd")
                         .build());
-                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+                Sleep.despiteInterrupt(RETRY_PAUSE);
             }
         } while (goesOn());
     }

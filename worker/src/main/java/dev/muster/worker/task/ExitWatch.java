@@ -1,12 +1,12 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.container.ContainerIds;
+import dev.muster.host.Sleep;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,9 @@ final class ExitWatch implements AutoCloseable {
                     ended.accept(Optional.empty());
                     return;
                 }
-                LockSupport.parkNanos(this, RETRY_PAUSE.toNanos());
+                if (!Sleep.trySleep(RETRY_PAUSE)) {
+                    return;
+                }
             } catch (InterruptedException e) {
                 return;
             }

@@ -6,11 +6,11 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
+import dev.muster.host.Sleep;
 import dev.muster.worker.health.HealthCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /** Polls on its own thread whether a task has opened its ports. Started at most once. */
 final class PortWatch implements AutoCloseable {
@@ -65,7 +65,9 @@ final class PortWatch implements AutoCloseable {
         var age = Duration.ZERO;
         while (!closed && progress.container() == TaskSituation.Container.RUNNING) {
             var waiting = age.compareTo(EARLY) < 0 ? EARLY_PAUSE : WAITING_PAUSE;
-            LockSupport.parkNanos((state == Listening.LISTENING_AWAITED ? waiting : LATER_PAUSE).toNanos());
+            if (!Sleep.trySleep(state == Listening.LISTENING_AWAITED ? waiting : LATER_PAUSE)) {
+                return;
+            }
             age = Duration.ofNanos(node.nanoClock().getAsLong() - begun);
             check(expected, age);
         }

@@ -3,13 +3,13 @@ package dev.muster.worker.task;
 import dev.muster.api.AttachContainersResponse.Answer;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.Reason.Code;
+import dev.muster.host.Sleep;
 import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -112,7 +112,7 @@ public final class RequiredAttachments {
             } catch (RuntimeException e) {
                 // Do not end the session: tasks must keep working with a manager of an earlier version.
                 lastError = String.valueOf(e.getMessage());
-                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+                Sleep.interruptibly(RETRY_PAUSE);
             }
         }
     }

@@ -15,6 +15,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Durations;
 import dev.muster.api.Peer;
 import dev.muster.api.TrustRule;
+import dev.muster.host.Sleep;
 import io.grpc.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -369,7 +370,7 @@ class AgentConnectionTest {
         assertThat(node.heard.connections).containsExactly(true, false);
         int beats = manager.heartbeats.get();
         assertThat(node.lab.runtime.list()).hasSize(1);
-        java.util.concurrent.locks.LockSupport.parkNanos(Duration.ofMillis(800).toNanos());
+        Sleep.sleep(Duration.ofMillis(800));
         // One may have been on its way.
         assertThat(manager.heartbeats.get()).isBetween(beats, beats + 1);
     }

@@ -1,6 +1,7 @@
 package dev.muster.worker.image.pull;
 
 import dev.muster.host.Backoff;
+import dev.muster.host.Sleep;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress;
@@ -13,7 +14,6 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Downloads one layer's blob from a registry into containerd's store. Resumes a broken download a few times, and aborts
@@ -44,7 +44,6 @@ final class LayerDownload {
     }
 
     void run() throws InterruptedException {
-
         for (int attempt = 1; ; attempt++) {
             try {
                 attempt();
@@ -67,10 +66,7 @@ final class LayerDownload {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(PAUSES.after(attempt).toNanos());
-            if (Thread.interrupted()) {
-                throw new InterruptedException("while downloading layer " + layer.digest());
-            }
+            Sleep.interruptibly(PAUSES.after(attempt));
         }
     }
 
@@ -108,12 +104,7 @@ final class LayerDownload {
 
     /** The JDK's client has no timeout for bodies; closing the body ends a blocked read. */
     private void breakWhenStalled(CountedInput body) {
-        while (true) {
-            long before = body.count();
-            LockSupport.parkNanos(STALL_LIMIT.toNanos());
-            if (Thread.interrupted()) {
-                return;
-            }
+        for (long before = body.count(); Sleep.trySleep(STALL_LIMIT); before = body.count()) {
             if (body.count() - before < STALL_BYTES) {
                 try {
                     body.close();

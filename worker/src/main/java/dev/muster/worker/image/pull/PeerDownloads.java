@@ -4,6 +4,7 @@ import dev.muster.api.BlobSource;
 import dev.muster.api.FindSourceRequest;
 import dev.muster.api.ReadBlobRequest;
 import dev.muster.blob.PeerInput;
+import dev.muster.host.Sleep;
 import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -72,7 +72,7 @@ final class PeerDownloads implements AutoCloseable {
             } else if (id.isEmpty()) {
                 giveUpIfHopeless(failed.values(), ++round);
                 failed.values().removeIf(failure -> !failure.lasting());
-                LockSupport.parkNanos(FIRST_PAUSE.toNanos() * factor);
+                Sleep.interruptibly(FIRST_PAUSE.multipliedBy(factor));
                 channels.values().forEach(ManagedChannel::resetConnectBackoff);
             } else {
                 onSource.accept(id);

@@ -3,6 +3,7 @@ package dev.muster.worker.image.registry;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.image.RegistryNames;
 import dev.muster.dial.HttpDialer;
+import dev.muster.host.Sleep;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.registry.RegistryEndpoint.TlsSettings;
 import java.time.Duration;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,8 +27,14 @@ public final class RegistryClient implements AutoCloseable {
     private final Optional<ProxyVariables> proxies;
     private final RegistryPauses pauses;
     private final LongSupplier nanos;
-    private final LongConsumer waitNanos;
+    private final Sleeper sleeper;
     private final SequencedMap<ClientKey, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Lets the time between two attempts pass. */
+    @FunctionalInterface
+    interface Sleeper {
+        void sleep(Duration time) throws InterruptedException;
+    }
 
     /** The settings that requests must have in common to share an HTTP client. */
     private record ClientKey(TlsSettings tls, Duration timeout) {}
@@ -40,12 +45,12 @@ public final class RegistryClient implements AutoCloseable {
      * @param nanos a monotonic clock
      */
     public RegistryClient(RegistryHosts hosts, LongSupplier nanos) {
-        this(hosts, nanos, LockSupport::parkNanos, hosts.settings().environment());
+        this(hosts, nanos, Sleep::interruptibly, hosts.settings().environment());
     }
 
-    RegistryClient(RegistryHosts hosts, LongSupplier nanos, LongConsumer waitNanos, Map<String, String> environment) {
+    RegistryClient(RegistryHosts hosts, LongSupplier nanos, Sleeper sleeper, Map<String, String> environment) {
         this.nanos = nanos;
-        this.waitNanos = waitNanos;
+        this.sleeper = sleeper;
         this.hosts = hosts;
         this.proxies = ProxyVariables.of(environment);
         this.pauses = new RegistryPauses(nanos);
@@ -57,7 +62,7 @@ public final class RegistryClient implements AutoCloseable {
      * @param registryAuth an X-Registry-Auth value, or ""; not used if it names another registry than the image's
      */
     public RegistryRepository open(ImageReference ref, String registryAuth, RegistryPurpose purpose) {
-        return new RegistryRepository(ref, sessions(ref, registryAuth, purpose), hosts.directory(), purpose, waitNanos);
+        return new RegistryRepository(ref, sessions(ref, registryAuth, purpose), hosts.directory(), purpose, sleeper);
     }
 
     /**

@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
 /**
@@ -52,16 +51,16 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     private final List<RegistrySession> sessions;
     private final Path configuration;
     private final RegistryPurpose purpose;
-    private final LongConsumer waitNanos;
+    private final RegistryClient.Sleeper sleeper;
 
     RegistryRepository(
             ImageReference ref,
             List<RegistrySession> sessions,
             Path configuration,
             RegistryPurpose purpose,
-            LongConsumer waitNanos) {
+            RegistryClient.Sleeper sleeper) {
         this.purpose = purpose;
-        this.waitNanos = waitNanos;
+        this.sleeper = sleeper;
         this.ref = ref;
         this.sessions = sessions;
         this.configuration = configuration;
@@ -229,10 +228,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
                 if (attempts == MAX_ATTEMPTS || !wait.isPositive() || wait.compareTo(purpose.maxWait) > 0) {
                     throw e;
                 }
-                waitNanos.accept(wait.toNanos());
-                if (Thread.interrupted()) {
-                    throw new InterruptedException("while waiting for the registry of " + ref.familiar());
-                }
+                sleeper.sleep(wait);
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.muster.containerd.events.SubscribeRequest;
 import dev.muster.containerd.events.TaskExit;
 import dev.muster.containerd.tasks.Process;
 import dev.muster.containerd.tasks.Status;
+import dev.muster.host.Sleep;
 import dev.muster.worker.runtime.RuntimeFailure;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -153,8 +153,8 @@ final class ExitEvents implements AutoCloseable {
             }
             subscribed = false;
             running.clear();
-            if (!closed) {
-                LockSupport.parkNanos(RETRY.toNanos());
+            if (closed || !Sleep.trySleep(RETRY)) {
+                return;
             }
         }
     }
@@ -172,7 +172,7 @@ final class ExitEvents implements AutoCloseable {
     private void wakeAllTwice() {
         waiters.values().forEach(ExitEvents::wake);
         Thread.ofVirtual().name("containerd-exits-missed").start(() -> {
-            LockSupport.parkNanos(SUBSCRIPTION_DELAY.toNanos());
+            Sleep.sleep(SUBSCRIPTION_DELAY);
             waiters.values().forEach(ExitEvents::wake);
         });
     }
@@ -192,9 +192,8 @@ final class ExitEvents implements AutoCloseable {
 
     /** Makes one request for all containers, regardless of the number of waiters. */
     private void check() {
-        while (!closed) {
-            LockSupport.parkNanos(recheck.toNanos());
-            if (closed || waiters.isEmpty()) {
+        while (Sleep.trySleep(recheck) && !closed) {
+            if (waiters.isEmpty()) {
                 continue;
             }
             try {

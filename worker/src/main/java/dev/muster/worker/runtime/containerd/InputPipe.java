@@ -1,12 +1,12 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.host.Sleep;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ final class InputPipe extends OutputStream {
         for (int i = 0; i < RELEASES && opening; i++) {
             // Opening both sides together never blocks, and releases the other thread.
             new RandomAccessFile(path.toFile(), "rw").close();
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Sleep.despiteInterrupt(PAUSE);
         }
     }
 }

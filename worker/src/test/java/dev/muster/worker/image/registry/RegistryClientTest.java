@@ -58,7 +58,8 @@ class RegistryClientTest {
         own = new ScriptedRegistry();
         other = new ScriptedRegistry();
         configure("");
-        client = new RegistryClient(new RegistryHosts(directory), nanos::get, nanos::addAndGet, Map.of());
+        client = new RegistryClient(
+                new RegistryHosts(directory), nanos::get, time -> nanos.addAndGet(time.toNanos()), Map.of());
     }
 
     @AfterEach
@@ -154,8 +155,8 @@ class RegistryClientTest {
         });
         Map<String, String> environment = Map.of("HTTP_PROXY", "http://me:secret@" + other.host());
         ImageReference ref = ImageReference.parse("registry.test/team/app:1");
-        try (RegistryClient proxied =
-                new RegistryClient(new RegistryHosts(directory), nanos::get, nanos::addAndGet, environment)) {
+        try (RegistryClient proxied = new RegistryClient(
+                new RegistryHosts(directory), nanos::get, time -> nanos.addAndGet(time.toNanos()), environment)) {
             assertThat(proxied.open(ref, "", RegistryPurpose.TASK).manifest("1").digest())
                     .isEqualTo(DIGEST);
             assertThat(other.requests()).containsExactly("GET http://registry.test/v2/team/app/manifests/1 null");
@@ -175,7 +176,10 @@ class RegistryClientTest {
             Future<List<String>> heard = threads.submit(() -> refuseOnce(proxy));
             String address = "http://me:secret@127.0.0.1:" + proxy.getLocalPort();
             try (RegistryClient proxied = new RegistryClient(
-                    new RegistryHosts(directory), nanos::get, nanos::addAndGet, Map.of("https_proxy", address))) {
+                    new RegistryHosts(directory),
+                    nanos::get,
+                    time -> nanos.addAndGet(time.toNanos()),
+                    Map.of("https_proxy", address))) {
                 assertThatThrownBy(() ->
                                 proxied.open(ref, "", RegistryPurpose.TASK).manifest("1"))
                         .hasMessageContaining("through the proxy 127.0.0.1:" + proxy.getLocalPort());

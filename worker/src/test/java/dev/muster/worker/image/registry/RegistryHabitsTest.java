@@ -41,7 +41,8 @@ class RegistryHabitsTest {
         other = new ScriptedRegistry().on("/token", text(200, "{\"token\":\"T\"}"));
         Path hosts = Files.createDirectories(directory.resolve(own.host()));
         Files.writeString(hosts.resolve("hosts.toml"), "server = \"http://" + own.host() + "\"\n");
-        client = new RegistryClient(new RegistryHosts(directory), nanos::get, nanos::addAndGet, Map.of());
+        client = new RegistryClient(
+                new RegistryHosts(directory), nanos::get, time -> nanos.addAndGet(time.toNanos()), Map.of());
     }
 
     @AfterEach
