@@ -59,7 +59,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
-record NodeParts(NodeServices services, RestartableContainers kept, LogSpool logs, CdiDirectories devices) {
+record NodeParts(NodeServices services, RestartableContainers restartable, LogSpool logs, CdiDirectories devices) {
     private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
 
     /** Containers get their grace periods; what is left then is killed. */
@@ -129,7 +129,7 @@ record NodeParts(NodeServices services, RestartableContainers kept, LogSpool log
         services.volumes().plugins().watch(services.volumes());
         services.csi().start();
         services.checks().start();
-        return new NodeParts(services, runtime.kept(), logs, devices);
+        return new NodeParts(services, runtime.restartable(), logs, devices);
     }
 
     static ContainerdImages openImages(WorkerConfig config, TimeAndRandomness sources, ContainerdDaemon daemon) {
@@ -251,7 +251,7 @@ record NodeParts(NodeServices services, RestartableContainers kept, LogSpool log
                 config.dataDir().resolve("containers"), StandaloneContainer.parser(), StandaloneContainer::getKey);
         return new StandaloneParts(
                 services,
-                kept,
+                restartable,
                 logs,
                 records,
                 () -> agent.get().needNetwork(),

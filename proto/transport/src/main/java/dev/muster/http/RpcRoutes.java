@@ -102,18 +102,18 @@ public final class RpcRoutes {
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes conversation(
             Call<Q, R> declared, BiFunction<HttpCaller, Q, Conversation<Q, R>> call) {
         router.add(Route.of(declared), exchange -> {
-            Conversation<Q, R> begun;
+            Conversation<Q, R> conversation;
             try {
                 requireType(exchange, UNARY);
                 byte[] body = exchange.bodyBytes(MAX_REQUEST_BYTES);
-                begun = call.apply(exchange.caller(), parse(declared, body));
+                conversation = call.apply(exchange.caller(), parse(declared, body));
             } catch (RuntimeException e) {
                 refuse(exchange, failure(declared, e));
                 return;
             }
-            try (begun) {
-                exchange.onClientGone(begun::close);
-                Conversation.join(new HttpConversation<>(exchange.hijack(STREAMING), declared), begun);
+            try (conversation) {
+                exchange.onClientGone(conversation::close);
+                Conversation.join(new HttpConversation<>(exchange.hijack(STREAMING), declared), conversation);
             }
         });
         return this;

@@ -242,9 +242,9 @@ public final class SchemaCheck {
         if (since.isPresent()) {
             return "needs version 3." + since.get() + " or later, but the file has version 3." + minor;
         }
-        String elsewhere = OtherDialects.instead(path, name);
+        String alternative = OtherDialects.instead(path, name);
         boolean known = shape.keys().containsKey(name);
-        return known && elsewhere.isEmpty()
+        return known && alternative.isEmpty()
                 ? "it works without --strict-swarm"
                 : Suggestions.forKey(path, name, allowed(shape));
     }

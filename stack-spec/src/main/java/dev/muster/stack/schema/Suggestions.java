@@ -19,9 +19,9 @@ final class Suggestions {
     private Suggestions() {}
 
     static String forKey(String path, String name, Collection<String> allowed) {
-        String elsewhere = OtherDialects.instead(path, name);
-        if (!elsewhere.isEmpty()) {
-            return elsewhere;
+        String alternative = OtherDialects.instead(path, name);
+        if (!alternative.isEmpty()) {
+            return alternative;
         }
         Matcher joined = KEY_WITHOUT_SPACE.matcher(name);
         if (joined.matches()) {

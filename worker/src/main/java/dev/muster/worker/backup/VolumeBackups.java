@@ -82,16 +82,16 @@ public final class VolumeBackups {
             Path dataDir,
             Supplier<String> nodeId,
             InstantSource clock) {
-        var works = new VolumeBackups(
+        var backups = new VolumeBackups(
                 storage.layout(),
                 storage.generations(),
                 storage.clones()::make,
                 new BeforeCommands(exec, BEFORE_LIMIT),
                 repository -> new Restic(repository, dataDir, nodeId.get()),
                 clock);
-        storage.executor().handle(StorageWork.KindCase.BACKUP, works::backup);
-        storage.executor().handle(StorageWork.KindCase.FETCH, works::fetch);
-        storage.executor().handle(StorageWork.KindCase.PRUNE, works::prune);
+        storage.executor().handle(StorageWork.KindCase.BACKUP, backups::backup);
+        storage.executor().handle(StorageWork.KindCase.FETCH, backups::fetch);
+        storage.executor().handle(StorageWork.KindCase.PRUNE, backups::prune);
     }
 
     void backup(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {

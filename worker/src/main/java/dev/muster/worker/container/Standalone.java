@@ -340,7 +340,7 @@ public final class Standalone {
         try (var _ = lockExisting()) {
             lock.await(() -> state.removed() || state.runs());
             var id = work().id();
-            return parts.kept()
+            return parts.restartable()
                     .input(id)
                     .or(() -> parts.node().runtime().find(id).map(found -> Path.of("/proc/" + found.pid() + "/fd/0")))
                     .orElseThrow(() -> Containers.none(id));
@@ -349,6 +349,6 @@ public final class Standalone {
 
     /** If the input is set to end with a client, it now ends when the client that opened it closes it. */
     public void endInput() {
-        parts.kept().endInput(work().id());
+        parts.restartable().endInput(work().id());
     }
 }

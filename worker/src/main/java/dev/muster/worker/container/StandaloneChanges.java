@@ -25,11 +25,11 @@ public record StandaloneChanges(Standalone container) {
             StandaloneRules.check(spec.build());
             var work = container.work();
             if (runs() && !spec.getLimits().equals(work.now().getSpec().getLimits())) {
-                work.parts().kept().limit(work.id(), spec.getLimits());
+                work.parts().restartable().limit(work.id(), spec.getLimits());
             }
             container.save(next);
             work.events().publish("update");
-            return work.parts().kept().limitWarnings(wanted);
+            return work.parts().restartable().limitWarnings(wanted);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 public record StandaloneParts(
         NodeServices node,
-        RestartableContainers kept,
+        RestartableContainers restartable,
         LogSpool logs,
         Records<StandaloneContainer> records,
         Runnable needNetwork,

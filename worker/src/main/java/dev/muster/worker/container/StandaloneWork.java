@@ -113,7 +113,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     /** Creates the resources that last until the container is removed. */
     void make() {
         var _ = output();
-        parts.kept().makeFiles(id(), image());
+        parts.restartable().makeFiles(id(), image());
         steps().makeVolumes(image());
     }
 
@@ -176,7 +176,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
 
     /** Releases all resources of a run. Files, volumes and the log stay. */
     void release() {
-        parts.kept().release(id());
+        parts.restartable().release(id());
         steps().release();
         networks().release();
     }

@@ -149,9 +149,10 @@ public final class Standalones implements AutoCloseable {
         }
         return CreateContainerResponse.newBuilder()
                 .setId(one.work().id())
-                .addAllWarnings(KernelSettingsRules.warnings(spec, parts.kept().hasCgroup2()))
-                .addAllWarnings(parts.kept().limitWarnings(spec))
-                .addAllWarnings(parts.kept().deviceWarnings(spec))
+                .addAllWarnings(
+                        KernelSettingsRules.warnings(spec, parts.restartable().hasCgroup2()))
+                .addAllWarnings(parts.restartable().limitWarnings(spec))
+                .addAllWarnings(parts.restartable().deviceWarnings(spec))
                 .build();
     }
 

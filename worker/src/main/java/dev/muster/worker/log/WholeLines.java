@@ -10,7 +10,7 @@ public final class WholeLines implements LogSink {
     private static final int MAX_BYTES = 1 << 20;
 
     private final LogSink sink;
-    private final Map<LogStream, LogLine> begun = new EnumMap<>(LogStream.class);
+    private final Map<LogStream, LogLine> unfinished = new EnumMap<>(LogStream.class);
 
     public WholeLines(LogSink sink) {
         this.sink = sink;
@@ -22,7 +22,7 @@ public final class WholeLines implements LogSink {
         if (part.role().apart() && !flush()) {
             return false;
         }
-        var start = begun.remove(part.stream());
+        var start = unfinished.remove(part.stream());
         var line = start == null
                 ? part
                 : new LogLine(
@@ -33,7 +33,7 @@ public final class WholeLines implements LogSink {
                         part.position(),
                         start.role());
         if (part.isContinued() && line.bytes().size() < MAX_BYTES) {
-            begun.put(line.stream(), line);
+            unfinished.put(line.stream(), line);
             return true;
         }
         return sink.accept(line);
@@ -47,10 +47,10 @@ public final class WholeLines implements LogSink {
     /** Passes on the lines whose end has not come. False if the sink wants no more. */
     public boolean flush() throws InterruptedException {
         boolean wanted = true;
-        for (var line : begun.values()) {
+        for (var line : unfinished.values()) {
             wanted = wanted && sink.accept(line);
         }
-        begun.clear();
+        unfinished.clear();
         return wanted;
     }
 }

@@ -62,9 +62,9 @@ record Copier(Disk disk, LongSupplier nanoClock, boolean lenient) {
     /** Repeats a pass over volumes that are in use, so that little is left for the last one. */
     void ahead(Freezer.Step pass) throws IOException, InterruptedException {
         for (int passes = 0; passes < MAX_PASSES_AHEAD; passes++) {
-            long begun = nanoClock.getAsLong();
+            long start = nanoClock.getAsLong();
             pass.run();
-            if (nanoClock.getAsLong() - begun < SHORT_PASS.toNanos()) {
+            if (nanoClock.getAsLong() - start < SHORT_PASS.toNanos()) {
                 return;
             }
         }

@@ -84,12 +84,12 @@ record Receiver(
         long deadline = nanoClock.getAsLong() + PATIENCE.toNanos();
         int breaks = 0;
         while (true) {
-            long begun = nanoClock.getAsLong();
+            long start = nanoClock.getAsLong();
             try {
                 return attempt(work, directories, last);
             } catch (CopySource.Unavailable e) {
                 long now = nanoClock.getAsLong();
-                if (now - begun > PATIENCE.toNanos() && ++breaks <= MAX_BREAKS) {
+                if (now - start > PATIENCE.toNanos() && ++breaks <= MAX_BREAKS) {
                     // It had worked for a while.
                     deadline = now + PATIENCE.toNanos();
                 }

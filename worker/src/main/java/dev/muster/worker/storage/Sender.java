@@ -149,7 +149,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
         /** Keeps containers from starting, from the last pass on. */
         private volatile Optional<StateLock.Held> hold = Optional.empty();
         /** False after a restart of this daemon, which has lost the hold and the clone's state. */
-        private volatile boolean begun;
+        private volatile boolean passStarted;
 
         /** False once a socket has not arrived, so that only one request waits for that. */
         private volatile boolean socketsArrive = true;
@@ -178,7 +178,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
                     answer(call, frame.setPass(begin(request.getLast())));
                 } else if (!names.contains(request.getVolume())) {
                     answer(call, frame.setError("volume " + request.getVolume() + " is not part of the operation"));
-                } else if (!begun) {
+                } else if (!passStarted) {
                     answer(call, frame.setRetry(true).setError("its daemon has restarted"));
                 } else if (!sendOverSocket(request, call, caller)) {
                     Conversation.join(call, reader.open(request, work.getSend().getClone()));
@@ -214,7 +214,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
 
         private TransferPass begin(boolean last) throws IOException, InterruptedException {
             try (var _ = beginning.holdInterruptibly()) {
-                begun = false;
+                passStarted = false;
                 generations.check(work);
                 TransferPass pass;
                 if (work.getSend().getClone()) {
@@ -228,7 +228,7 @@ final class Sender extends TransferGrpc.TransferImplBase {
                     users.requireNone(names, !last);
                     pass = reader.begin(names, last);
                 }
-                begun = true;
+                passStarted = true;
                 return pass;
             }
         }

@@ -34,10 +34,10 @@ record HookCommands(NodeServices node, String containerId, HookSpec hooks) {
 
     /** Runs all steps, within the grace period. */
     Optional<String> preStop(Duration grace) throws InterruptedException {
-        long begun = node.nanoClock().getAsLong();
+        long start = node.nanoClock().getAsLong();
         for (int index = 0; index < hooks.getPreStopCount(); index++) {
             var step = hooks.getPreStop(index);
-            var left = grace.minusNanos(node.nanoClock().getAsLong() - begun);
+            var left = grace.minusNanos(node.nanoClock().getAsLong() - start);
             var result = left.isPositive()
                     ? run(
                             step,

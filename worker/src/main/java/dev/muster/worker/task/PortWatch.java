@@ -56,19 +56,19 @@ final class PortWatch implements AutoCloseable {
         started = true;
         var status = progress.status();
         state = status.getState() == TaskState.TASK_RUNNING ? status.getListening() : Listening.LISTENING_AWAITED;
-        long begun = node.nanoClock().getAsLong();
+        long start = node.nanoClock().getAsLong();
         check(expected, Duration.ZERO);
-        Thread.ofVirtual().name("ports-" + assigned.id()).start(() -> run(expected, begun));
+        Thread.ofVirtual().name("ports-" + assigned.id()).start(() -> run(expected, start));
     }
 
-    private void run(ExpectedPorts expected, long begun) {
+    private void run(ExpectedPorts expected, long start) {
         var age = Duration.ZERO;
         while (!closed && progress.container() == TaskSituation.Container.RUNNING) {
             var waiting = age.compareTo(EARLY) < 0 ? EARLY_PAUSE : WAITING_PAUSE;
             if (!Sleep.trySleep(state == Listening.LISTENING_AWAITED ? waiting : LATER_PAUSE)) {
                 return;
             }
-            age = Duration.ofNanos(node.nanoClock().getAsLong() - begun);
+            age = Duration.ofNanos(node.nanoClock().getAsLong() - start);
             check(expected, age);
         }
     }

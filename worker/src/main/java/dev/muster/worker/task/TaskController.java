@@ -231,7 +231,7 @@ final class TaskController {
     }
 
     private void prepare() throws InterruptedException {
-        long begun = node.nanoClock().getAsLong();
+        long start = node.nanoClock().getAsLong();
         if (progress.container() == Container.TRIAL) {
             new Teardown(node, taskId).release();
             progress.ended(Optional.empty());
@@ -246,18 +246,18 @@ final class TaskController {
         progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
         hooks.prepared();
         events().publish("create");
-        node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
+        node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - start);
     }
 
     private void startContainer() throws InterruptedException {
         if (!progress.whilePlanned(new TaskStep.Start(), () -> node.guards().awaitThaw(containerId))) {
             return;
         }
-        long begun = node.nanoClock().getAsLong();
+        long start = node.nanoClock().getAsLong();
         new TaskMounts(node).requireData(assigned().task(), false);
         int pid = new HeldContainer(node, taskId, spec).start();
         startedNanos = node.nanoClock().getAsLong();
-        node.startTimes().started(startedNanos - begun);
+        node.startTimes().started(startedNanos - start);
         node.directories().noteStart(taskId, node.clock().instant());
         progress.started(containerId, spec.getHostname(), pid);
         events().started();

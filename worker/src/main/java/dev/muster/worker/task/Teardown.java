@@ -53,10 +53,10 @@ final class Teardown {
             return RuntimeFailure.unlessGone(this::kill);
         }
         if (!preStopRan && spec.getHooks().getPreStopCount() > 0 && grace.isPositive()) {
-            long begun = node.nanoClock().getAsLong();
+            long start = node.nanoClock().getAsLong();
             preStopRan = true;
             preStopFailure = new HookCommands(node, containerId, spec.getHooks()).preStop(grace);
-            grace = grace.minusNanos(node.nanoClock().getAsLong() - begun);
+            grace = grace.minusNanos(node.nanoClock().getAsLong() - start);
         }
         var left = grace.isNegative() ? Duration.ZERO : grace;
         return RuntimeFailure.unlessGone(() -> signalAndAwait(spec, left));

@@ -119,9 +119,9 @@ class AgentExecTest {
         return output;
     }
 
-    private FakeCommand begun() {
-        await("the command", () -> !node.lab.runtime.begunCommands().isEmpty());
-        return node.lab.runtime.begunCommands().getFirst();
+    private FakeCommand startedCommand() {
+        await("the command", () -> !node.lab.runtime.startedCommands().isEmpty());
+        return node.lab.runtime.startedCommands().getFirst();
     }
 
     @Test
@@ -134,7 +134,7 @@ class AgentExecTest {
                 .setTerminal(true)
                 .setSize(TerminalSize.newBuilder().setRows(3).setColumns(4)));
         assertThat(next(conversation).getStarted().getTaskId()).isEqualTo(id(1));
-        assertThat(begun().command.toString())
+        assertThat(startedCommand().command.toString())
                 .isEqualTo("ExecCommand[args=[cat], environment=[A=1], user=Optional[app], groups=[],"
                         + " directory=Optional[/srv], terminal=Optional[Screen[rows=3, columns=4]]]");
 
@@ -148,7 +148,7 @@ class AgentExecTest {
 
         assertThat(next(conversation).getEnd()).isEqualTo(ExecEnd.getDefaultInstance());
         assertThat(conversation.next()).isEmpty();
-        assertThat(begun().screen.get()).isEqualTo(new ExecCommand.Screen(5, 6));
+        assertThat(startedCommand().screen.get()).isEqualTo(new ExecCommand.Screen(5, 6));
     }
 
     @Test
@@ -161,7 +161,7 @@ class AgentExecTest {
     @Test
     void aCommandEndsWhenNobodyFollowsIt() throws Exception {
         order(command("sleep", "1000"));
-        var command = begun();
+        var command = startedCommand();
         announce(true);
         assertThat(command.exit.get()).isEqualTo(137);
     }
@@ -169,7 +169,7 @@ class AgentExecTest {
     @Test
     void aCommandEndsWithTheSession() throws Exception {
         order(command("sleep", "1000"));
-        var command = begun();
+        var command = startedCommand();
         manager.dropSession();
         assertThat(command.exit.get()).isEqualTo(137);
     }
@@ -179,6 +179,6 @@ class AgentExecTest {
         var conversation = order(command("sleep", "1000").setInput(true).setIdle(Durations.of(Duration.ofMillis(1))));
         next(conversation);
         assertThat(next(conversation).getEnd().getError()).startsWith("ended: no input for");
-        assertThat(begun().exit.get()).isEqualTo(137);
+        assertThat(startedCommand().exit.get()).isEqualTo(137);
     }
 }

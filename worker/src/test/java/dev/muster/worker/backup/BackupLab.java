@@ -100,7 +100,7 @@ final class BackupLab {
         return new Restic(repository, root, nodeId, patience);
     }
 
-    private VolumeBackups works() {
+    private VolumeBackups backups() {
         return new VolumeBackups(
                 layout,
                 new VolumeGenerations(volumes, "node-1"),
@@ -151,19 +151,19 @@ final class BackupLab {
                 .addBeforeBuilder()
                 .setTaskId("t1")
                 .setCommand("dump");
-        return run(works()::backup, work);
+        return run(backups()::backup, work);
     }
 
     StorageReport fetch(WorkVolume.Builder volume, Optional<Instant> notAfter) throws Exception {
         var work = work(volume);
         var fetch = work.getFetchBuilder().setRepository(repository);
         notAfter.map(Timestamps::of).ifPresent(fetch::setNotAfter);
-        return run(works()::fetch, work);
+        return run(backups()::fetch, work);
     }
 
     StorageReport prune(WorkVolume.Builder... volumes) throws Exception {
         return run(
-                works()::prune,
+                backups()::prune,
                 work(volumes)
                         .setPrune(
                                 PruneWork.newBuilder().setRepository(repository).setCheck(true)));

@@ -52,7 +52,7 @@ public final class FakeRuntime implements ContainerRuntime {
     private final Set<String> lasting = ConcurrentHashMap.newKeySet();
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
     private final List<String> calls = new ArrayList<>();
-    private final List<FakeCommand> begunCommands = new ArrayList<>();
+    private final List<FakeCommand> startedCommands = new ArrayList<>();
     private Commands commands = (id, plan) -> FakeProgram.run(plan);
     private int nextPid = 1000;
     private volatile Duration maxCommandWait = Duration.ofDays(1);
@@ -262,9 +262,9 @@ public final class FakeRuntime implements ContainerRuntime {
             if (!FakeProgram.exists(command.args().getFirst())) {
                 throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");
             }
-            FakeCommand begun = new FakeCommand(command, maxCommandWait);
-            begunCommands.add(begun);
-            return begun;
+            FakeCommand started = new FakeCommand(command, maxCommandWait);
+            startedCommands.add(started);
+            return started;
         });
     }
 
@@ -273,9 +273,9 @@ public final class FakeRuntime implements ContainerRuntime {
         maxCommandWait = limit;
     }
 
-    /** Every command that was begun, oldest first. */
-    public List<FakeCommand> begunCommands() {
-        return locked(() -> List.copyOf(begunCommands));
+    /** Every command that was started, oldest first. */
+    public List<FakeCommand> startedCommands() {
+        return locked(() -> List.copyOf(startedCommands));
     }
 
     @Override

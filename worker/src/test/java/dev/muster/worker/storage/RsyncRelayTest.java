@@ -88,8 +88,8 @@ class RsyncRelayTest {
 
     @Test
     void aSocketThatDoesNotArriveIsAwaitedOnceAndFramesTakeItsPlace() throws Exception {
-        try (var elsewhere = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var astray = (InetSocketAddress) elsewhere.getLocalSocketAddress();
+        try (var otherServer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var astray = (InetSocketAddress) otherServer.getLocalSocketAddress();
             copy(Optional.of(new CopySource.Peer("node1", astray, tls("node2"))));
             copy(Optional.of(new CopySource.Peer("node1", astray, tls("node2"))));
         }

@@ -147,31 +147,31 @@ public final class ConfigurationChanges {
     private static List<String> words(String instruction, String text) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
-        boolean begun = false;
+        boolean inWord = false;
         char quote = 0;
         for (int i = 0; i < text.length(); i++) {
             char letter = text.charAt(i);
             if (letter == '\\' && quote != '\'' && i + 1 < text.length()) {
                 word.append(text.charAt(++i));
-                begun = true;
+                inWord = true;
             } else if (quote == 0 ? letter == '"' || letter == '\'' : letter == quote) {
                 quote = quote == 0 ? letter : 0;
-                begun = true;
+                inWord = true;
             } else if (quote == 0 && Character.isWhitespace(letter)) {
-                if (begun) {
+                if (inWord) {
                     words.add(word.toString());
                 }
                 word.setLength(0);
-                begun = false;
+                inWord = false;
             } else {
                 word.append(letter);
-                begun = true;
+                inWord = true;
             }
         }
         if (quote != 0) {
             throw invalid(instruction, "a quote is not closed");
         }
-        if (begun) {
+        if (inWord) {
             words.add(word.toString());
         }
         return words;

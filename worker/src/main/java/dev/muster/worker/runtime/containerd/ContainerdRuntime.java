@@ -251,7 +251,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     }
 
     /** The additional operations that stand-alone containers need. */
-    public RestartableContainers kept() {
+    public RestartableContainers restartable() {
         return new RestartableContainers(disks, tasks, inputs, host, cdi, this::release);
     }
 

@@ -16,7 +16,7 @@ class ShortResponseTest {
     /** Sends a byte, then nothing until it is closed. */
     private static final class Trickle extends InputStream {
         private final CountDownLatch closed = new CountDownLatch(1);
-        private boolean begun;
+        private boolean started;
 
         @Override
         public int read() throws IOException {
@@ -25,8 +25,8 @@ class ShortResponseTest {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (!begun) {
-                begun = true;
+            if (!started) {
+                started = true;
                 into[offset] = '{';
                 return 1;
             }
