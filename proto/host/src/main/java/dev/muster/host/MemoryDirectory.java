@@ -12,7 +12,7 @@ public final class MemoryDirectory implements Closeable {
     private static final Path MEMORY = Path.of("/dev/shm");
 
     /** The input ends with the daemon at the latest. The program that uses the directory may then still be writing. */
-    private static final String REMOVE = "read -r _; rm -rf \"$0\" || { sleep 1; rm -rf \"$0\"; }";
+    private static final String REMOVE = ResourceText.of(MemoryDirectory.class, "remove-directory.sh");
 
     private final Path path;
     private final RunningProgram remover;

@@ -2,14 +2,11 @@ package dev.muster.worker.address;
 
 import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Peer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.muster.host.ResourceText;
 import java.net.Inet4Address;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -60,11 +57,7 @@ final class KeepalivedFiles {
     private KeepalivedFiles() {}
 
     private static String script(String name) {
-        try (var in = Objects.requireNonNull(KeepalivedFiles.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.of(KeepalivedFiles.class, name);
     }
 
     /**

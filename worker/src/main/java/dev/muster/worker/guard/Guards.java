@@ -1,10 +1,9 @@
 package dev.muster.worker.guard;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.muster.api.GuardReport;
 import dev.muster.api.Task;
 import dev.muster.api.container.ContainerIds;
+import dev.muster.host.ResourceText;
 import dev.muster.host.Sleep;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.process.PidFile;
@@ -12,7 +11,6 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.GuardedCgroup;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -61,15 +59,8 @@ public final class Guards implements AutoCloseable {
         this.containersCgroup = containersCgroup;
         this.namespace = namespace;
         this.lease = lease;
-        this.script = InstalledScript.of(runDir.toAbsolutePath().resolve("guard.sh"), scriptText());
-    }
-
-    static String scriptText() {
-        try (var text = Objects.requireNonNull(Guards.class.getResourceAsStream("guard.sh"))) {
-            return new String(text.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        this.script = InstalledScript.of(
+                runDir.toAbsolutePath().resolve("guard.sh"), ResourceText.of(Guards.class, "guard.sh"));
     }
 
     /** Sets who is told when the {@link #reports} have changed. It must not block. */

@@ -2,12 +2,11 @@ package dev.muster.worker.log;
 
 import dev.muster.api.Driver;
 import dev.muster.host.FileTrees;
+import dev.muster.host.ResourceText;
 import dev.muster.host.Sleep;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -75,7 +74,7 @@ public final class LogSpool implements ContainerLogs {
         this.packer = new LogPacker(directory.resolve("packing"));
         this.directory = directory;
         this.clock = clock;
-        this.script = InstalledScript.of(directory.resolve(SCRIPT), script());
+        this.script = InstalledScript.of(directory.resolve(SCRIPT), ResourceText.of(LogSpool.class, SCRIPT));
         this.watch = directory.getFileSystem().newWatchService();
         this.follower = Thread.ofPlatform().daemon().name("log-spool").unstarted(this::follow);
     }
@@ -96,15 +95,6 @@ public final class LogSpool implements ContainerLogs {
             return spool;
         } catch (IOException e) {
             throw failure("cannot use the log directory " + directory, e);
-        }
-    }
-
-    private static String script() throws IOException {
-        try (InputStream in = LogSpool.class.getResourceAsStream(SCRIPT)) {
-            if (in == null) {
-                throw new IOException("this program is missing the resource " + SCRIPT);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

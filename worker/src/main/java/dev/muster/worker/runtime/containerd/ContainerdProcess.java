@@ -3,6 +3,7 @@ package dev.muster.worker.runtime.containerd;
 import dev.muster.host.FileTrees;
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
+import dev.muster.host.ResourceText;
 import dev.muster.host.RunningProgram;
 import dev.muster.host.SearchPath;
 import dev.muster.worker.process.PidFile;
@@ -32,6 +33,7 @@ record ContainerdProcess(ContainerdConfig config, SearchPath path, LongSupplier 
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(5);
     private static final long OUTPUT_LIMIT_BYTES = 4L << 20;
     private static final int LAST_OUTPUT_BYTES = 2048;
+    private static final String ENTER_CGROUPS = ResourceText.of(ContainerdProcess.class, "enter-cgroups.sh");
 
     PidFile pidFile() {
         return new PidFile(
@@ -95,10 +97,7 @@ record ContainerdProcess(ContainerdConfig config, SearchPath path, LongSupplier 
      * so the process id stays the same.
      */
     private RunningProgram launch() throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "-c",
-                "while [ \"$1\" != -- ]; do echo $$ >\"$1/cgroup.procs\" || exit 1; shift; done; shift; exec \"$@\"",
-                "sh"));
+        List<String> command = new ArrayList<>(List.of("-c", ENTER_CGROUPS, "sh"));
         for (Path directory : daemonCgroups()) {
             command.add(directory.toString());
         }

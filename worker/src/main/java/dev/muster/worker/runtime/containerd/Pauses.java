@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import dev.muster.host.Program;
 import dev.muster.host.ProgramFailure;
+import dev.muster.host.ResourceText;
 import dev.muster.host.RunningProgram;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
@@ -16,8 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Pauses implements AutoCloseable {
     /** Its input ends with this process. A pause that was under way gets a second to take effect. */
-    private static final String GUARD =
-            "timeout 30 cat; sleep 1; exec ctr --address \"$0\" --namespace \"$1\" tasks resume \"$2\"";
+    private static final String GUARD = ResourceText.of(Pauses.class, "resume-later.sh");
 
     private final ContainerTasks tasks;
     private final CommandStarts commands;

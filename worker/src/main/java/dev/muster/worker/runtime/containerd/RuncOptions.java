@@ -3,12 +3,11 @@ package dev.muster.worker.runtime.containerd;
 import com.google.protobuf.Any;
 import dev.muster.api.ContainerSpec;
 import dev.muster.containerd.runc.Options;
+import dev.muster.host.ResourceText;
 import dev.muster.host.SearchPath;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.script.InstalledScript;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,21 +45,10 @@ record RuncOptions(Choice usual, Choice withHooks, List<InstalledScript> scripts
         Path script = config.dataDir().resolve(Path.of(runtime).getFileName() + "-" + name);
         scripts.add(InstalledScript.of(
                 script,
-                text(name)
+                ResourceText.of(RuncOptions.class, name)
                         .replace("@RUNTIME@", runtime)
                         .replace("@INPUTS@", InputPipes.directory(config).toString())));
         return script.toString();
-    }
-
-    private static String text(String name) {
-        try (InputStream in = RuncOptions.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IOException("it is missing from this program");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw RuntimeFailure.internal("cannot read " + name, e);
-        }
     }
 
     private static Any any(Options.Builder options) {
