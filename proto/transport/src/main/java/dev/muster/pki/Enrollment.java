@@ -248,6 +248,7 @@ public final class Enrollment {
 
     /** How long an address is retried. An unknown name, or the port of another program, gets the shorter timeout. */
     private static Duration retryTimeout(Throwable cause, Duration timeout, Duration shortTimeout) {
+        // Only the text tells a refusal from a timeout.
         boolean refused = cause instanceof ConnectException
                 && String.valueOf(cause.getMessage()).contains("refused");
         return refused

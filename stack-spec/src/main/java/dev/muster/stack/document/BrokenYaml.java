@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
  * Explains why a text is not valid YAML. A parser only says which token it expected next, which is seldom the real mistake. This class
- * looks at the lines around that place. Pure.
+ * looks at the lines around that place. SnakeYAML's errors have no codes, so their texts tell them apart. Pure.
  */
 final class BrokenYaml {
 

@@ -1,8 +1,8 @@
 package dev.muster.worker.check;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.KernelError;
 import dev.muster.worker.lock.StateLock;
-import dev.muster.worker.volume.VolumeInventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,11 @@ final class DiskCheck {
     /** A disk that takes this long may be the reason why a health check times out. */
     private static final int SLOW_TICKS = 3;
 
-    private static final String READ_ONLY = "is read-only";
+    private enum Fault {
+        NONE,
+        READ_ONLY,
+        IO_ERRORS
+    }
 
     private final Path directory;
     private final Write write;
@@ -32,7 +36,7 @@ final class DiskCheck {
     private boolean underWay;
     private int ticks = PAUSE_TICKS;
     private int errorsInARow;
-    private String error = "";
+    private Fault fault = Fault.NONE;
     private long stalls;
 
     /** Writes to the disk, and returns when it has the data. */
@@ -77,22 +81,22 @@ final class DiskCheck {
     }
 
     private void test() {
-        var found = "";
+        var found = Fault.NONE;
         try {
             write.run();
         } catch (IOException e) {
-            // A full disk has a report of its own. Java passes on the kernel's error only as its text.
-            if (VolumeInventory.isReadOnly(e)) {
-                found = READ_ONLY;
-            } else if (String.valueOf(e.getMessage()).contains("Input/output error")) {
-                found = "has I/O errors";
+            // A full disk has a report of its own.
+            if (KernelError.READ_ONLY.caused(e)) {
+                found = Fault.READ_ONLY;
+            } else if (KernelError.INPUT_OUTPUT.caused(e)) {
+                found = Fault.IO_ERRORS;
             }
         } finally {
             try (var _ = lock.hold()) {
                 underWay = false;
                 ticks = 0;
-                error = found;
-                errorsInARow = found.isEmpty() ? 0 : errorsInARow + 1;
+                fault = found;
+                errorsInARow = found == Fault.NONE ? 0 : errorsInARow + 1;
                 lock.signalAll();
             }
         }
@@ -106,7 +110,7 @@ final class DiskCheck {
 
     /** Whether it answers, and only refuses writes. */
     boolean isReadOnly() {
-        return lock.read(() -> error.equals(READ_ONLY) && !(underWay && ticks >= LIMIT_TICKS));
+        return lock.read(() -> fault == Fault.READ_ONLY && !(underWay && ticks >= LIMIT_TICKS));
     }
 
     /** Grows while a test is slow. */
@@ -124,6 +128,7 @@ final class DiskCheck {
     }
 
     private Optional<String> describe(boolean hangs, boolean errs) {
+        var error = fault == Fault.READ_ONLY ? "is read-only" : "has I/O errors";
         return hangs || errs
                 ? Optional.of("the disk of " + directory + " " + (hangs ? "does not respond" : error))
                 : Optional.empty();

@@ -2,11 +2,11 @@ package dev.muster.worker.check;
 
 import dev.muster.api.NodeProblem;
 import dev.muster.api.container.MountRules;
+import dev.muster.host.KernelError;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
-import dev.muster.worker.volume.VolumeInventory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ final class Disks {
             } catch (VolumeFailure e) {
                 throw new IOException(e.getMessage(), e);
             } catch (IOException e) {
-                if (wasWritable.get() || !VolumeInventory.isReadOnly(e)) {
+                if (wasWritable.get() || !KernelError.READ_ONLY.caused(e)) {
                     throw e;
                 }
             }

@@ -161,7 +161,10 @@ public final class HealthWatch implements AutoCloseable {
         };
     }
 
-    /** Whether the shell is missing. A command can also fail to start because its container is ending or paused. */
+    /**
+     * Whether the shell is missing: then the OCI runtime names it. A command can also fail to start because its container
+     * is ending or paused.
+     */
     private boolean lacksShell(String reason) {
         return check.command().getFirst().equals(SHELL) && reason.contains(SHELL);
     }

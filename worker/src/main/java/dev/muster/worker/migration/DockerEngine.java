@@ -61,7 +61,7 @@ record DockerEngine(Path socket, Path ownSocket, String hostname) {
         return json(send("POST", path, JSON.valueToTree(body).toString()));
     }
 
-    /** The object may be missing, or in the middle of its removal. */
+    /** The object may be missing, or in the middle of its removal, which only the text tells from other conflicts. */
     void delete(String path) {
         var response = send("DELETE", path, "");
         if (response.status() != 404 && !response.body().contains("already in progress")) {

@@ -137,24 +137,33 @@ record SwarmSecrets(DockerEngine docker) {
         throw notRunning(error);
     }
 
-    /** Only a manager knows about a task that has no container. */
+    /** Only a manager knows about a task that has no container. Empty if this Docker cannot tell. */
+    private Optional<String> lastTaskError() {
+        if (!isManager()) {
+            return Optional.empty();
+        }
+        return docker.find("/tasks?" + DockerEngine.filter("service", List.of(SERVICE)))
+                .map(SwarmSecrets::lastError);
+    }
+
+    private static String lastError(JsonNode tasks) {
+        return tasks.valueStream()
+                .map(SwarmJson::task)
+                .filter(TaskStates::failed)
+                .max(Comparator.comparing(
+                        task -> Timestamps.instant(task.getMeta().getCreatedAt())))
+                .map(task -> task.getStatus().getErr())
+                .orElse("");
+    }
+
+    /** A killed task does, as after a restart of Docker. Docker's errors of tasks have no codes. */
+    private static boolean getsSuccessor(String error) {
+        return error.contains("No such") || error.contains("exit (137)") || error.contains("exit (255)");
+    }
+
     private RpcFailure notRunning(String containerError) {
-        var tasks = isManager()
-                ? docker.find("/tasks?" + DockerEngine.filter("service", List.of(SERVICE)))
-                : Optional.<JsonNode>empty();
-        var error = tasks.map(all -> all.valueStream()
-                        .map(SwarmJson::task)
-                        .filter(TaskStates::failed)
-                        .max(Comparator.comparing(
-                                task -> Timestamps.instant(task.getMeta().getCreatedAt())))
-                        .map(task -> task.getStatus().getErr())
-                        .orElse(""))
-                .orElse(containerError);
-        // A killed task, as after a restart of Docker, gets a successor.
-        return error.isEmpty()
-                        || error.contains("No such")
-                        || error.contains("exit (137)")
-                        || error.contains("exit (255)")
+        var error = lastTaskError().orElse(containerError);
+        return error.isEmpty() || getsSuccessor(error)
                 ? docker.unavailable(
                         "does not run the task that mounts the secrets yet: see `docker service ps --no-trunc "
                                 + SERVICE + "`")

@@ -205,6 +205,7 @@ final class ProxySupervisor implements AutoCloseable {
             nextStart = after(RELOAD_PAUSE);
         } catch (IOException | MountFailure e) {
             var words = String.valueOf(e.getMessage());
+            // HAProxy has one exit code for all faults, and names the file in its text.
             var culprit = routes.hosts().values().stream()
                     .filter(one -> words.contains(ProxyPlan.certificateFile(one.getName())))
                     .findFirst();

@@ -4,7 +4,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.gotemplate.TemplateFailure;
-import dev.muster.api.text.LetterCase;
+import dev.muster.host.KernelError;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.csi.CsiFailure;
 import dev.muster.worker.image.ImageFailure;
@@ -73,8 +73,7 @@ public final class TaskFailure extends RuntimeException {
     /** @param image the one that the failed step was to run */
     Explained explained(String image) {
         var text = String.valueOf(getMessage());
-        // Java and containerd pass on the kernel's error only as its text.
-        if (LetterCase.lower(text).contains("no space left on device")) {
+        if (KernelError.DISK_FULL.caused(this)) {
             return Explained.of(Code.DISK_FULL, text);
         }
         return getCause() instanceof RuntimeFailure runtime

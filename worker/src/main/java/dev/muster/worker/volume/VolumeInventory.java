@@ -8,6 +8,7 @@ import dev.muster.api.ReportedVolume.Content;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.volume.DataCheck;
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.KernelError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -234,12 +235,7 @@ public final class VolumeInventory {
         try (var _ = FileChannel.open(VolumeFile.of(directory), StandardOpenOption.WRITE)) {
             return false;
         } catch (IOException e) {
-            return isReadOnly(e);
+            return KernelError.READ_ONLY.caused(e);
         }
-    }
-
-    /** Java passes on the kernel's error only as its text. */
-    public static boolean isReadOnly(IOException failure) {
-        return String.valueOf(failure.getMessage()).contains("Read-only file system");
     }
 }

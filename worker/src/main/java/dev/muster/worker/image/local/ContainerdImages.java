@@ -4,6 +4,7 @@ import dev.muster.api.Digests;
 import dev.muster.api.image.ImageReference;
 import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;
+import dev.muster.host.KernelError;
 import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;
@@ -304,7 +305,7 @@ public final class ContainerdImages implements ImageService {
         try {
             return source.transfer().run(lease, progress);
         } catch (RuntimeFailure e) {
-            if (String.valueOf(e.getMessage()).contains("no space left on device") && cache().clear()) {
+            if (KernelError.DISK_FULL.caused(e) && cache().clear()) {
                 return source.transfer().run(lease, progress);
             }
             throw e;

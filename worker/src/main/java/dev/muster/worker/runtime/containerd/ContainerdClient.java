@@ -231,7 +231,7 @@ public final class ContainerdClient implements AutoCloseable {
         };
     }
 
-    /** Whether the OCI runtime refused the call, so that a retry would not help. */
+    /** Whether the OCI runtime refused the call, so that a retry would not help. containerd has no code for that. */
     static boolean refused(StatusRuntimeException e) {
         return description(e.getStatus()).contains("OCI runtime ");
     }
