@@ -176,10 +176,10 @@ public record StackFiles(
             return new StackResult.Invalid(context.problems().all());
         }
         // The name is not part of Docker's stack format: Docker's client would refuse output that has it.
-        String yaml = YamlWriter.write(KeyOrder.arrange(merged.get().without("name")));
+        Value.Mapping printed = merged.get().without("name");
+        String yaml = YamlWriter.write(KeyOrder.arrange(printed));
         if (interpolate) {
-            merged.map(stack -> stack.without("name"))
-                    .flatMap(stack -> Interpolation.readsAsTemplate(stack, options.dialect()))
+            Interpolation.readsAsTemplate(printed, options.dialect())
                     .ifPresent(text -> context.warnings()
                             .add(text.at()
                                     + ": the output has a single $ here, and deploying it would"

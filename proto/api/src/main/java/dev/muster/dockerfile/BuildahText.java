@@ -182,9 +182,11 @@ public final class BuildahText {
 
     /** Where this version of buildah may still make another image than BuildKit. */
     public Optional<String> warning(BuildahVersion version) {
+        if (!version.discardsChangesInVolumes()) {
+            return Optional.empty();
+        }
         return runsWithVolumes.stream()
                 .min(Comparator.naturalOrder())
-                .filter(_ -> version.discardsChangesInVolumes())
                 .map(line -> "line " + line + ": from here on, " + version + " discards what RUN changes in the image's"
                         + " volumes. BuildKit and buildah 1.37 keep it");
     }

@@ -200,12 +200,13 @@ public final class Builds {
 
     private List<Option> options(Value.Mapping build, Problems problems) {
         List<Option> options = new ArrayList<>();
-        build.mapping("args")
-                .ifPresent(args -> new TreeSet<>(args.fields().keySet())
-                        .forEach(name -> args.scalar(name)
-                                .map(Value.Scalar::text)
-                                .or(() -> context.variables().named(name))
-                                .ifPresent(value -> options.add(new Option("build-arg", name + "=" + value)))));
+        Value.Mapping args = build.part("args");
+        for (String name : new TreeSet<>(args.fields().keySet())) {
+            Optional<String> value = args.scalar(name)
+                    .map(Value.Scalar::text)
+                    .or(() -> context.variables().named(name));
+            value.ifPresent(text -> options.add(new Option("build-arg", name + "=" + text)));
+        }
         new TreeMap<>(build.part("labels").texts())
                 .forEach((name, text) -> options.add(new Option("label", name + "=" + text)));
         for (String key : List.of("target", "network")) {

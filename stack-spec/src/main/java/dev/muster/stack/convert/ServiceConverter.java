@@ -248,12 +248,15 @@ final class ServiceConverter {
         DeployConverter.duration(written, "start_period").ifPresent(health::setStartPeriod);
         DeployConverter.duration(written, "start_interval").ifPresent(health::setStartInterval);
         Optional<Value.Scalar> retries = written.scalar("retries");
-        retries.flatMap(Value.Scalar::integer)
-                .filter(number -> number >= 0 && number <= Integer.MAX_VALUE)
-                .ifPresentOrElse(
-                        number -> health.setRetries(number.intValue()),
-                        () -> retries.ifPresent(wrong -> problems.add(
-                                wrong.at(), "service " + service + ": retries: invalid value " + wrong.text())));
+        if (retries.isPresent()) {
+            Value.Scalar given = retries.get();
+            long number = given.integer().orElse(-1L);
+            if (number >= 0 && number <= Integer.MAX_VALUE) {
+                health.setRetries((int) number);
+            } else {
+                problems.add(given.at(), "service " + service + ": retries: invalid value " + given.text());
+            }
+        }
         return health.build();
     }
 

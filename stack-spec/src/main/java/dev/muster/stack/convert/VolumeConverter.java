@@ -91,15 +91,18 @@ record VolumeConverter(Namespace namespace, Value.Mapping volumes, Problems prob
         if (source.startsWith(ClusterVolumes.GROUP)) {
             return Optional.of(mount.setSource(source).build());
         }
-        return volumes.mapping(source)
+        var declared = volumes.mapping(source)
                 .filter(entry -> entry.flag("external")
-                        || entry.find(ClusterVolumeConverter.KEY).isPresent())
-                .map(entry -> mount.setSource(namespace.nameOf(source, entry)).build())
-                .or(() -> refuse(
-                        service,
-                        volume,
-                        "cluster volume \"" + source
-                                + "\" must be in the top-level volumes section, with x-cluster-spec or as external"));
+                        || entry.find(ClusterVolumeConverter.KEY).isPresent());
+        if (declared.isEmpty()) {
+            return refuse(
+                    service,
+                    volume,
+                    "cluster volume \"" + source
+                            + "\" must be in the top-level volumes section, with x-cluster-spec or as external");
+        }
+        return Optional.of(
+                mount.setSource(namespace.nameOf(source, declared.get())).build());
     }
 
     private Optional<Mount> named(String service, Value.Mapping volume, Mount.Builder mount) {

@@ -86,9 +86,9 @@ public final class EnvLines {
         if (!valued && !NAME.matcher(name).matches()) {
             warnings.add(at, "this line sets no variable", "expected NAME=VALUE");
         }
-        Lookalikes.atTheEnds(name)
-                .filter(_ -> valued)
-                .ifPresent(what -> warnings.add(at, "the name '" + name + "' has " + what));
+        if (valued) {
+            Lookalikes.atTheEnds(name).ifPresent(what -> warnings.add(at, "the name '" + name + "' has " + what));
+        }
         boolean quoted = value.length() > 1
                 && "\"'".indexOf(value.charAt(0)) >= 0
                 && value.charAt(0) == value.charAt(value.length() - 1);

@@ -83,7 +83,7 @@ public final class SopsFile {
         if (hasLine("sops:")) {
             return Optional.of("yaml");
         }
-        return Optional.of("ini").filter(_ -> hasLine("[sops]"));
+        return hasLine("[sops]") ? Optional.of("ini") : Optional.empty();
     }
 
     private boolean hasLine(String line) {

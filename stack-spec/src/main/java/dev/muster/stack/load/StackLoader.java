@@ -43,10 +43,11 @@ public final class StackLoader {
     /** The merged document; empty if problems were added to the context. */
     public Optional<Value.Mapping> load(List<Source> sources, Set<String> profiles) {
         Optional<Value.Mapping> merged = merge(sources);
-        return context.dialect() == Dialect.COMPOSE
-                ? merged.map(stack -> ComposeKeys.normal(Profiles.select(stack, wanted(profiles)), context))
-                        .filter(_ -> context.problems().none())
-                : merged;
+        if (merged.isEmpty() || context.dialect() != Dialect.COMPOSE) {
+            return merged;
+        }
+        Value.Mapping stack = ComposeKeys.normal(Profiles.select(merged.get(), wanted(profiles)), context);
+        return context.problems().none() ? Optional.of(stack) : Optional.empty();
     }
 
     private Set<String> wanted(Set<String> profiles) {

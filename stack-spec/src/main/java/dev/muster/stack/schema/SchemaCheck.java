@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -234,11 +235,17 @@ public final class SchemaCheck {
         }
     }
 
+    /** The minor version of the format that has brought this key. */
+    private static Optional<Integer> since(String name, Keyed shape) {
+        Shape.Key key = shape.keys().get(name);
+        if (key != null && key.sinceMinor() != FileVersion.COMPOSE) {
+            return Optional.of(key.sinceMinor());
+        }
+        return name.startsWith("x-") ? shape.extensionsSince() : Optional.empty();
+    }
+
     private String hint(String path, String name, Keyed shape) {
-        Optional<Integer> since = Optional.ofNullable(shape.keys().get(name))
-                .map(Shape.Key::sinceMinor)
-                .filter(version -> version != FileVersion.COMPOSE)
-                .or(() -> shape.extensionsSince().filter(_ -> name.startsWith("x-")));
+        Optional<Integer> since = since(name, shape);
         if (since.isPresent()) {
             return "needs version 3." + since.get() + " or later, but the file has version 3." + minor;
         }
@@ -282,17 +289,16 @@ public final class SchemaCheck {
     }
 
     private Value either(Value value, Either shape, String path) {
-        return shape.alternatives().stream()
-                .filter(alternative -> holds(alternative, value))
-                .findFirst()
-                .or(() -> shape.alternatives().stream()
-                        .filter(alternative -> readsAsText(alternative, value))
-                        .findFirst())
-                .or(() -> shape.alternatives().stream()
-                        .filter(alternative -> isQuoted(alternative, value))
-                        .findFirst())
-                .map(alternative -> check(value, alternative, path))
-                .orElseGet(() -> mismatch(value, shape, path));
+        List<Predicate<Shape>> bestFirst =
+                List.of(one -> holds(one, value), one -> readsAsText(one, value), one -> isQuoted(one, value));
+        for (var fits : bestFirst) {
+            for (Shape alternative : shape.alternatives()) {
+                if (fits.test(alternative)) {
+                    return check(value, alternative, path);
+                }
+            }
+        }
+        return mismatch(value, shape, path);
     }
 
     /** Whether a string holds a value that should be a number or a boolean. */

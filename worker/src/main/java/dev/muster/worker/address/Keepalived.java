@@ -96,7 +96,8 @@ final class Keepalived {
 
     /** Why the installed program cannot replace the running one. */
     Optional<String> refusal() {
-        return supervisor.refusal().filter(_ -> current().isPresent());
+        var refusal = supervisor.refusal();
+        return refusal.isPresent() && current().isPresent() ? refusal : Optional.empty();
     }
 
     /** keepalived takes no requests. But its timers wake it every few seconds, and the kernel counts that. */

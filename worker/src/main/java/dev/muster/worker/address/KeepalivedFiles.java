@@ -133,10 +133,9 @@ final class KeepalivedFiles {
                 .map(ip -> ip.text()
                         + (ip.ip() instanceof Inet4Address ? "/32 dev %s" : "/128 dev %s preferred_lft 0")
                                 .formatted(ip.link().name()));
-        var scripts = Stream.concat(
-                Stream.of("proxy", "network_" + address.getId()),
-                Stream.of("hook_" + address.getId())
-                        .filter(_ -> !address.getSpec().getHook().isEmpty()));
+        var scripts = address.getSpec().getHook().isEmpty()
+                ? Stream.of("proxy", "network_" + address.getId())
+                : Stream.of("proxy", "network_" + address.getId(), "hook_" + address.getId());
         return """
                 track_file priority_%2$s {
                   file %1$s/%2$s.priority

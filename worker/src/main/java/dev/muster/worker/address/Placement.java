@@ -63,15 +63,14 @@ record Placement(FloatingAddress address, Candidate own, Interface dataLink, Lis
             if (neighbour.filter(one -> one.reserves(ip)).isPresent()) {
                 throw new Unable(text + " is the network or broadcast address of its subnet: choose another one");
             }
-            int link = neighbour
-                    .map(Assigned::link)
-                    .or(() -> address.getSpec().getHook().isEmpty()
-                            ? Optional.empty()
-                            : host.defaultLink(ip).or(() -> Optional.of(dataLink.index())))
-                    .orElseThrow(
-                            () -> new Unable(
-                                    "no link is in the subnet of " + text
-                                            + ": choose an address in the nodes' subnet, other nodes with --constraint, or for a cloud's address a --hook"));
+            if (neighbour.isEmpty() && address.getSpec().getHook().isEmpty()) {
+                throw new Unable(
+                        "no link is in the subnet of " + text
+                                + ": choose an address in the nodes' subnet, other nodes with --constraint, or for a cloud's address a --hook");
+            }
+            int link = neighbour.isPresent()
+                    ? neighbour.get().link()
+                    : host.defaultLink(ip).orElse(dataLink.index());
             ips.add(new OnLink(ip, named(host.link(link)), neighbour.map(Assigned::address)));
         }
         return new Placement(address, own, dataLink, List.copyOf(ips));

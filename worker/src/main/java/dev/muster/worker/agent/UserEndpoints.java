@@ -26,7 +26,9 @@ final class UserEndpoints {
         try {
             InetAddress address = InetAddress.ofLiteral(text.substring(0, Math.max(0, colon)));
             int port = Integer.parseInt(text.substring(colon + 1));
-            return Optional.of(new InetSocketAddress(address, port)).filter(_ -> address instanceof Inet4Address);
+            return address instanceof Inet4Address
+                    ? Optional.of(new InetSocketAddress(address, port))
+                    : Optional.empty();
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -209,7 +209,7 @@ public final class Containers {
                 now.getSpec().getLogDriver(),
                 present,
                 Timestamps.instant(now.getCreatedAt()),
-                Optional.of(Timestamps.instant(now.getStartedAt())).filter(_ -> now.hasStartedAt()),
+                now.hasStartedAt() ? Optional.of(Timestamps.instant(now.getStartedAt())) : Optional.empty(),
                 image(now.getImage()),
                 one.health().map(Containers::health),
                 Optional.of(now));

@@ -86,7 +86,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                 Timestamps.instant(now.getCreatedAt()),
                 now.hasStartedAt() ? ContainerSummary.Phase.ENDED : ContainerSummary.Phase.EMPTY,
                 0,
-                Optional.of(ContainerExit.lost()).filter(_ -> now.hasStartedAt()));
+                now.hasStartedAt() ? Optional.of(ContainerExit.lost()) : Optional.empty());
     }
 
     StandaloneSteps steps() {

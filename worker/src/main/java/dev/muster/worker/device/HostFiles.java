@@ -31,10 +31,11 @@ final class HostFiles {
             var file = Files.readAttributes(Path.of(path), BasicFileAttributes.class);
             return switch (type) {
                 case ANY -> Optional.empty();
-                case DEVICE -> Optional.of("is not a device").filter(_ -> !file.isOther());
+                case DEVICE -> file.isOther() ? Optional.empty() : Optional.of("is not a device");
                 case PROGRAM ->
-                    Optional.of("is not executable")
-                            .filter(_ -> !file.isRegularFile() || !Files.isExecutable(Path.of(path)));
+                    file.isRegularFile() && Files.isExecutable(Path.of(path))
+                            ? Optional.empty()
+                            : Optional.of("is not executable");
             };
         } catch (IOException | InvalidPathException _) {
             return Optional.of("does not exist");

@@ -277,15 +277,24 @@ public final class LogSpool implements ContainerLogs {
         }
     }
 
+    private boolean isDelivered(String containerId, Instant removedAt) {
+        SpooledLog log = logs.get(containerId);
+        if (log == null) {
+            return true;
+        }
+        if (pump(containerId) || !log.isPast(removedAt)) {
+            return false;
+        }
+        return deliveries
+                .of(log)
+                .map(forwarder -> forwarder.backlog().isEmpty())
+                .orElse(true);
+    }
+
     /** Erases the logs of removed containers that are delivered, or have waited too long. */
     private synchronized void eraseRemoved() {
         removed.forEach((containerId, since) -> {
-            var log = Optional.ofNullable(logs.get(containerId));
-            boolean delivered = !pump(containerId)
-                    && log.map(one -> one.isPast(since)).orElse(true)
-                    && log.flatMap(deliveries::of)
-                            .map(forwarder -> forwarder.backlog().isEmpty())
-                            .orElse(true);
+            boolean delivered = isDelivered(containerId, since);
             try {
                 if (delivered || clock.instant().isAfter(since.plus(MAX_RETENTION))) {
                     erase(containerId);

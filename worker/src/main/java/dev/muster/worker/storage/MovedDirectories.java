@@ -58,11 +58,13 @@ final class MovedDirectories {
                 }
             }
         });
+        if (!forgotten.isBefore(since)) {
+            return Optional.empty();
+        }
         return Optional.of(moved.entrySet().stream()
-                        .filter(one -> !one.getValue().isBefore(since))
-                        .map(Map.Entry::getKey)
-                        .toList())
-                .filter(_ -> forgotten.isBefore(since));
+                .filter(one -> !one.getValue().isBefore(since))
+                .map(Map.Entry::getKey)
+                .toList());
     }
 
     /** A directory may be deleted during the search: that is not an error. */

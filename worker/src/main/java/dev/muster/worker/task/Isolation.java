@@ -57,7 +57,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
 
     /** Empty if the container's users are those of the host. */
     Optional<UserNamespace> users() {
-        return node.users().filter(_ -> !kernel.getUsernsMode().equals(SharedNamespaces.HOST));
+        return kernel.getUsernsMode().equals(SharedNamespaces.HOST) ? Optional.empty() : node.users();
     }
 
     /** The namespaces of other containers that it joins, by their types in an OCI spec. */
@@ -114,17 +114,20 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
                         .orElse(SHARED_MEMORY_BYTES);
                 yield Optional.of(memory.makeSharedMemory(assigned.id(), bytes));
             }
-            default ->
-                SharedNamespaces.container(kernel.getIpcMode())
-                        .map(id -> taskOf(id)
-                                .map(memory::sharedMemory)
-                                .filter(Files::exists)
-                                .orElseThrow(() -> TaskFailure.fatal("--ipc container:" + ContainerIds.shortId(id)
-                                        + ": that container must be running, with --ipc shareable")));
+            default -> SharedNamespaces.container(kernel.getIpcMode()).map(this::sharedMemoryOf);
         };
         shared.ifPresent(path -> {
             given.ifPresent(mounts::remove);
             mounts.add(ContainerMount.Bind.of(path, SHARED_MEMORY, false));
         });
+    }
+
+    private Path sharedMemoryOf(String containerId) {
+        var path = taskOf(containerId).map(node.directories().memory()::sharedMemory);
+        if (path.isEmpty() || !Files.exists(path.get())) {
+            throw TaskFailure.fatal("--ipc container:" + ContainerIds.shortId(containerId)
+                    + ": that container must be running, with --ipc shareable");
+        }
+        return path.get();
     }
 }

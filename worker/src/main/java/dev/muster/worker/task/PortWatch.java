@@ -79,9 +79,8 @@ final class PortWatch implements AutoCloseable {
         boolean late = age.toSeconds() >= Math.max(TaskStates.LISTEN_WITHIN_SECONDS, task.getListenWithinSeconds());
         state = next(state, missing.isEmpty(), late);
         // An image is often used for work that does not need its exposed ports, so that is not reported.
-        var problem = missing.filter(_ -> expected.published() && state == Listening.LISTENING_CLOSED)
-                .map(port -> "nothing listens on port " + port)
-                .orElse("");
+        boolean reported = missing.isPresent() && expected.published() && state == Listening.LISTENING_CLOSED;
+        var problem = reported ? "nothing listens on port " + missing.get() : "";
         Set<Integer> open = missing.isEmpty() || routePorts().isEmpty()
                 ? Set.of()
                 : node.networks()

@@ -296,10 +296,9 @@ final class TaskController {
         freeHostPorts();
         var now = node.clock().instant();
         var ended = TaskEnding.ended(progress.status(), how, progress.unhealthy(), now);
-        report(progress.reason()
-                .filter(reason -> progress.unhealthy().isPresent())
-                .map(reason -> TaskEnding.failed(ended, Explained.of(Code.OTHER, reason), now))
-                .orElse(ended));
+        var reason = progress.reason();
+        boolean explains = reason.isPresent() && progress.unhealthy().isPresent();
+        report(explains ? TaskEnding.failed(ended, Explained.of(Code.OTHER, reason.get()), now) : ended);
     }
 
     /** Runs before managers learn of the end, because they may immediately start the next task on these ports. */

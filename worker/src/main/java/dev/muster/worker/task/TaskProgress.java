@@ -138,8 +138,8 @@ final class TaskProgress {
     void healthChanged(HealthState.Phase phase, String output) {
         update(() -> {
             health = phase;
-            remarks.updateAndGet(notes ->
-                    notes.withUnhealthy(Optional.of(output).filter(_ -> phase == HealthState.Phase.UNHEALTHY)));
+            Optional<String> unhealthy = phase == HealthState.Phase.UNHEALTHY ? Optional.of(output) : Optional.empty();
+            remarks.updateAndGet(notes -> notes.withUnhealthy(unhealthy));
         });
     }
 

@@ -61,14 +61,15 @@ final class TaskTemplates {
      * values: if it is invalid with those too, the service is older than the rule, and runs as before.
      */
     Optional<String> problemOfHostname(String hostname) {
-        return NameRules.problem("hostname", hostname).filter(_ -> {
-            var labels = assigned.revision()
-                    .map(ServiceRevision::getServiceLabelsMap)
-                    .orElse(Map.of());
-            var sample = Placeholders.example(assigned.task().getServiceName(), labels);
-            var judged = Expansion.text(assigned.container().getHostname(), sample);
-            return judged.isEmpty() || NameRules.problem("hostname", judged).isEmpty();
-        });
+        var problem = NameRules.problem("hostname", hostname);
+        if (problem.isEmpty()) {
+            return problem;
+        }
+        var labels =
+                assigned.revision().map(ServiceRevision::getServiceLabelsMap).orElse(Map.of());
+        var sample = Placeholders.example(assigned.task().getServiceName(), labels);
+        var judged = Expansion.text(assigned.container().getHostname(), sample);
+        return judged.isEmpty() || NameRules.problem("hostname", judged).isEmpty() ? problem : Optional.empty();
     }
 
     private Map<String, String> genericResources() {

@@ -90,12 +90,11 @@ final class Teardown {
 
     /** Shows a failure of pre_stop in a status that has no other error. */
     TaskStatus withPreStopFailure(TaskStatus status) {
-        return preStopFailure
-                .filter(_ -> status.getErr().isEmpty())
-                .map(failure -> Explained.of(Code.OTHER, failure)
-                        .into(status.toBuilder())
-                        .build())
-                .orElse(status);
+        var failure = preStopFailure;
+        if (failure.isEmpty() || !status.getErr().isEmpty()) {
+            return status;
+        }
+        return Explained.of(Code.OTHER, failure.get()).into(status.toBuilder()).build();
     }
 
     private ContainerExit kill() throws InterruptedException {

@@ -91,9 +91,9 @@ final class VolumeMounts {
 
     /** Unmounts anything that this class has mounted for the volume. */
     void unmount(Volume volume) {
-        MountOptions.of(volume.options())
-                .filter(_ -> !volume.ofPlugin())
-                .ifPresent(options -> detach(volume.mountpoint(), options));
+        if (!volume.ofPlugin()) {
+            MountOptions.of(volume.options()).ifPresent(options -> detach(volume.mountpoint(), options));
+        }
     }
 
     private static void detach(Path mountpoint, MountOptions options) {

@@ -98,7 +98,7 @@ public final class FakeNetwork implements SandboxNetwork {
             throw failure;
         });
         leases = tables;
-        return Optional.of(Path.of("/proc/self/ns/net")).filter(_ -> tables.takesPart());
+        return tables.takesPart() ? Optional.of(Path.of("/proc/self/ns/net")) : Optional.empty();
     }
 
     public LeaseTables leases() {

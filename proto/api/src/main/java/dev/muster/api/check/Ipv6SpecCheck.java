@@ -112,13 +112,16 @@ final class Ipv6SpecCheck {
 
     /** The position of the gateway in the first IPv4 subnet. */
     private static long gatewayPosition(NetworkSpec spec) {
-        return spec.getIpam().getConfigsList().stream()
-                .filter(config -> !DualStack.isIpv6(config))
-                .findFirst()
-                .flatMap(config -> Subnet.parse(config.getSubnet())
-                        .flatMap(
-                                subnet -> Subnet.address(config.getGateway()).map(gateway -> gateway - subnet.first())))
-                .orElse(1L);
+        for (var config : spec.getIpam().getConfigsList()) {
+            if (!DualStack.isIpv6(config)) {
+                var subnet = Subnet.parse(config.getSubnet());
+                var gateway = Subnet.address(config.getGateway());
+                return subnet.isPresent() && gateway.isPresent()
+                        ? gateway.get() - subnet.get().first()
+                        : 1;
+            }
+        }
+        return 1;
     }
 
     private static Ipv6Subnet subnet(String text) {

@@ -197,10 +197,11 @@ public final class NetworkSpecCheck {
     }
 
     private static void requireWithin(Subnet subnet, String what, String text) {
-        var address = Subnet.address(text)
-                .filter(_ -> text.indexOf('/') < 0)
-                .orElseThrow(() -> SpecFailure.invalid("ipam configuration: invalid " + what + " " + text));
-        if (!subnet.contains(address)) {
+        var address = Subnet.address(text);
+        if (address.isEmpty() || text.contains("/")) {
+            throw SpecFailure.invalid("ipam configuration: invalid " + what + " " + text);
+        }
+        if (!subnet.contains(address.get())) {
             throw SpecFailure.invalid(
                     "ipam configuration: subnet " + subnet + " does not contain " + what + " " + text);
         }

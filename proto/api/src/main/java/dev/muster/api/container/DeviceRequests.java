@@ -174,7 +174,7 @@ public final class DeviceRequests {
             var found = wanted(request)
                     .flatMap(name -> find(name, devices).stream())
                     .toList();
-            return Optional.of(found).filter(_ -> found.size() == request.getDeviceIdsCount());
+            return found.size() == request.getDeviceIdsCount() ? Optional.of(found) : Optional.empty();
         }
         var single = devices.stream()
                 .filter(device -> !device.getGroup())

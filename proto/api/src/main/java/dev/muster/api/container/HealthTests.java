@@ -4,6 +4,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,17 +41,17 @@ public final class HealthTests {
 
     /** The problem with the times or the retries of a check; empty if they are valid. */
     public static Optional<String> problem(HealthConfig health) {
-        return tooShort(health.getInterval(), "Interval")
-                .or(() -> tooShort(health.getTimeout(), "Timeout"))
-                .or(() -> tooShort(health.getStartPeriod(), "StartPeriod"))
-                .or(() -> tooShort(health.getStartInterval(), "StartInterval"))
-                .or(() -> Optional.of("Retries in HealthConfig cannot be negative")
-                        .filter(_ -> health.getRetries() < 0));
-    }
-
-    private static Optional<String> tooShort(com.google.protobuf.Duration time, String name) {
-        var value = Durations.duration(time);
-        return Optional.of(name + " in HealthConfig cannot be less than 1ms")
-                .filter(_ -> !value.isZero() && value.compareTo(Duration.ofMillis(1)) < 0);
+        var times = List.of(
+                Map.entry("Interval", health.getInterval()),
+                Map.entry("Timeout", health.getTimeout()),
+                Map.entry("StartPeriod", health.getStartPeriod()),
+                Map.entry("StartInterval", health.getStartInterval()));
+        for (var time : times) {
+            var value = Durations.duration(time.getValue());
+            if (!value.isZero() && value.compareTo(Duration.ofMillis(1)) < 0) {
+                return Optional.of(time.getKey() + " in HealthConfig cannot be less than 1ms");
+            }
+        }
+        return health.getRetries() < 0 ? Optional.of("Retries in HealthConfig cannot be negative") : Optional.empty();
     }
 }

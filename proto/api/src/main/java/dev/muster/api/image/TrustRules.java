@@ -27,13 +27,15 @@ public final class TrustRules {
         boolean below = bare.endsWith("/" + ALL);
         var name = below ? bare.substring(0, bare.length() - 1) + ANY_NAME : bare;
         boolean onlyHost = !name.contains("/") && (name.contains(".") || name.equals("localhost"));
-        var repository = ImageReference.find(name)
-                .filter(_ -> !onlyHost && name.lastIndexOf(':') <= name.lastIndexOf('/'))
-                .map(TrustRules::repository)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "a pattern is a repository without a tag (registry.example.com/shop/web), all"
-                                + " repositories under a path ('registry.example.com/shop/*',"
-                                + " 'registry.example.com/*'), or all images ('*')"));
+        boolean hasTag = name.lastIndexOf(':') > name.lastIndexOf('/');
+        var image = ImageReference.find(name);
+        if (image.isEmpty() || onlyHost || hasTag) {
+            throw new IllegalArgumentException(
+                    "a pattern is a repository without a tag (registry.example.com/shop/web), all"
+                            + " repositories under a path ('registry.example.com/shop/*',"
+                            + " 'registry.example.com/*'), or all images ('*')");
+        }
+        var repository = repository(image.get());
         return below ? repository.substring(0, repository.length() - ANY_NAME.length()) + ALL : repository;
     }
 

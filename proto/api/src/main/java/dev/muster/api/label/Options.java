@@ -59,9 +59,10 @@ public final class Options {
     public <T> Optional<T> find(Option<T> option) {
         var text = values.getOrDefault(option.name(), List.of(option.defaultValue()))
                 .getLast();
-        return Optional.of(text)
-                .filter(_ -> !text.isEmpty() || values.containsKey(option.name()))
-                .map(_ -> option.type().parse(option.name(), text));
+        if (text.isEmpty() && !values.containsKey(option.name())) {
+            return Optional.empty();
+        }
+        return Optional.of(option.type().parse(option.name(), text));
     }
 
     /** For an option that is required, or has a default. */

@@ -45,11 +45,14 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
 
     /** The IPv6 address, with its prefix length, for an IPv4 address in a network; "" if it has none. */
     public static String interfaceAddress(Network network, String ipv4Address) {
-        return of(network)
-                .flatMap(stack -> Subnet.address(ipv4Address)
-                        .flatMap(stack::ipv6)
-                        .map(address -> Ipv6Subnet.text(address) + "/" + stack.subnet.prefixBits()))
-                .orElse("");
+        var stack = of(network);
+        if (stack.isEmpty()) {
+            return "";
+        }
+        var address = Subnet.address(ipv4Address).flatMap(stack.get()::ipv6);
+        return address.isEmpty()
+                ? ""
+                : Ipv6Subnet.text(address.get()) + "/" + stack.get().subnet.prefixBits();
     }
 
     /** The counterpart of the first IPv4 gateway; "" if the network has no IPv6. */

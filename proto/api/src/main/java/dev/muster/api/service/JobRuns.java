@@ -6,10 +6,10 @@ import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.api.text.LetterCase;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads the runs of a job that has a schedule. Pure. */
 public final class JobRuns {
@@ -39,9 +39,11 @@ public final class JobRuns {
     /** The current run and the results. They are stored as they end, so a skipped run precedes the one that caused it. */
     public static List<JobRun> newestFirst(Service service) {
         var status = service.getJobStatus().getSchedule();
-        return Stream.concat(
-                        status.getResultsList().stream(),
-                        Stream.of(status.getCurrent()).filter(_ -> status.hasCurrent()))
+        var runs = new ArrayList<>(status.getResultsList());
+        if (status.hasCurrent()) {
+            runs.add(status.getCurrent());
+        }
+        return runs.stream()
                 .sorted(Comparator.comparing(
                         run -> Timestamps.instant(run.hasStartedAt() ? run.getStartedAt() : run.getDueAt())))
                 .toList()
@@ -70,6 +72,7 @@ public final class JobRuns {
     /** Such as {@code run 4 failed on node-3 with exit code 1}, or {@code run 7 timed out: not complete after 2h}. */
     public static String describe(JobRun run) {
         String message = run.getMessage();
+        // The stored runs of released versions tell only by this word that the message begins with a node.
         return "run " + (run.getIteration() == 0 ? "" : run.getIteration() + " ") + result(run)
                 + (message.isEmpty() ? "" : (message.startsWith("on ") ? " " : ": ") + message);
     }

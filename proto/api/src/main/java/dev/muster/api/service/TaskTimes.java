@@ -65,7 +65,9 @@ public final class TaskTimes {
         var status = task.getStatus();
         int ticks = ticks(status, state);
         if (ticks == 0) {
-            return Optional.of(Timestamps.instant(status.getTimestamp())).filter(_ -> status.getState() == state);
+            return status.getState() == state
+                    ? Optional.of(Timestamps.instant(status.getTimestamp()))
+                    : Optional.empty();
         }
         long earliest = created(task).minus(MAX_SKEW).toEpochMilli() / MILLIS_PER_TICK;
         return Optional.of(

@@ -142,7 +142,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             ContainerPlan complete = plan.withMounts(mapped.binds(files.completed(plan.mounts())));
             List<Mount> root = mapped.root(mounts);
             cgroups.add(plan);
-            byte[] spec = OciSpec.write(complete, user, devices, host, seccompFilters.filter(_ -> !hooks));
+            byte[] spec = OciSpec.write(complete, user, devices, host, hooks ? Optional.empty() : seccompFilters);
             records.create(plan, runcOptions.of(plan.spec(), hooks), spec);
             try {
                 tasks.create(plan, root, inputs.prepare(plan));

@@ -162,11 +162,13 @@ public final class OciSpec {
             }
         }
         // The container may have added its user to /etc/passwd since it started.
-        user.or(() -> defaultHome
-                        ? Optional.of(users.apply(process.at("/user/uid").asText()))
-                        : Optional.empty())
-                .filter(each -> !each.listed())
-                .ifPresent(_ -> environment.putIfAbsent("HOME", DefaultHome.VARIABLE));
+        if (user.isPresent() || defaultHome) {
+            var runsAs =
+                    user.orElseGet(() -> users.apply(process.at("/user/uid").asText()));
+            if (!runsAs.listed()) {
+                environment.putIfAbsent("HOME", DefaultHome.VARIABLE);
+            }
+        }
         process.set("env", OciProcess.strings(environment.values()));
         return bytes(process);
     }
