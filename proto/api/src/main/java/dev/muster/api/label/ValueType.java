@@ -25,6 +25,7 @@ public record ValueType<T>(
         List<Option<?>> options,
         List<String> choices,
         List<String> suggestions,
+        boolean isDuration,
         Function<String, Optional<T>> reader) {
     public static final ValueType<Boolean> BOOLEAN = choice("true", "false").map(Boolean::valueOf);
 
@@ -32,10 +33,9 @@ public record ValueType<T>(
     public static final ValueType<String> CRON = of("five cron fields, or a name such as @daily", Optional::of);
 
     private static final int MAX_OPTIONS_LENGTH = 1024;
-    private static final String DURATION = "a duration from ";
 
     ValueType(String expected, List<Option<?>> options, Function<String, Optional<T>> reader) {
-        this(expected, options, List.of(), List.of(), reader);
+        this(expected, options, List.of(), List.of(), false, reader);
     }
 
     public static <T> ValueType<T> of(String expected, Function<String, Optional<T>> reader) {
@@ -55,6 +55,7 @@ public record ValueType<T>(
                 List.of(),
                 List.of(words),
                 List.of(),
+                false,
                 text -> Stream.of(words).filter(text::equalsIgnoreCase).findFirst());
     }
 
@@ -69,7 +70,8 @@ public record ValueType<T>(
     public static ValueType<Duration> duration(String min, String max) {
         var shortest = Durations.parse(min).orElseThrow();
         var longest = Durations.parse(max).orElseThrow();
-        return of(DURATION + min + " to " + max, Durations::parse)
+        var expected = "a duration from " + min + " to " + max;
+        return new ValueType<>(expected, List.of(), List.of(), List.of(), true, Durations::parse)
                 .where(time -> time.compareTo(shortest) >= 0 && time.compareTo(longest) <= 0);
     }
 
@@ -85,30 +87,20 @@ public record ValueType<T>(
     }
 
     public <R> ValueType<R> map(Function<T, R> mapper) {
-        return new ValueType<>(
-                expected,
-                options,
-                choices,
-                suggestions,
-                text -> reader.apply(text).map(mapper));
+        return readBy(text -> reader.apply(text).map(mapper));
     }
 
     public ValueType<T> where(Predicate<T> valid) {
-        return new ValueType<>(
-                expected,
-                options,
-                choices,
-                suggestions,
-                text -> reader.apply(text).filter(valid));
+        return readBy(text -> reader.apply(text).filter(valid));
     }
 
     public ValueType<T> suggesting(String... values) {
-        return new ValueType<>(expected, options, choices, List.of(values), reader);
+        return new ValueType<>(expected, options, choices, List.of(values), isDuration, reader);
     }
 
     /** The same words, with another reader. */
-    ValueType<T> readBy(Function<String, Optional<T>> other) {
-        return new ValueType<>(expected, options, choices, suggestions, other);
+    <R> ValueType<R> readBy(Function<String, Optional<R>> other) {
+        return new ValueType<>(expected, options, choices, suggestions, isDuration, other);
     }
 
     /** Throws a {@link SyntaxFailure} that calls the value by this name. */
@@ -117,7 +109,7 @@ public record ValueType<T>(
     }
 
     private String hint(String text) {
-        if (!expected.startsWith(DURATION)) {
+        if (!isDuration) {
             return "";
         }
         return text.endsWith("d") ? " (a day is 24h)" : text.matches("[0-9]+") ? ", with its unit" : "";
