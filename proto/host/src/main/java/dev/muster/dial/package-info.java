@@ -1,5 +1,5 @@
 /**
- * Connections to servers outside the cluster: registries, identity providers and log servers.
+ * Connections to servers outside the cluster: registries, identity providers, log servers and local APIs.
  * {@link dev.muster.dial.HostAuthorities} decides which certificates are trusted, and
  * {@link dev.muster.dial.HttpDialer} finds an address of a server that answers. Depends on the JDK only.
  */

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.container.SwarmMarks;
+import dev.muster.dial.SocketHttp;
+import dev.muster.dial.SocketHttp.Response;
 import dev.muster.host.SizeText;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
-import dev.muster.worker.volume.SocketRequests;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The boundary to the API of the host's Docker. Paths have no version, so Docker answers in its newest. Thread-safe;
@@ -34,9 +33,6 @@ record DockerEngine(Path socket, Path ownSocket, String hostname) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
-    private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1[.][01] (\\d{3}).*?\r\n\r\n");
-
-    private record Response(int status, String body) {}
 
     static String encode(String text) {
         return URLEncoder.encode(text, UTF_8);
@@ -86,21 +82,14 @@ record DockerEngine(Path socket, Path ownSocket, String hostname) {
     }
 
     private Response send(String method, String path, String body) {
-        var request = method + " " + path + " HTTP/1.0\r\nHost: docker\r\nContent-Type: application/json\r\n"
-                + "Content-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {
             if (Files.exists(socket) && Files.exists(ownSocket) && Files.isSameFile(socket, ownSocket)) {
                 throw refusal("cannot be reached, because " + socket + SwarmMarks.OWN_SOCKET
                         + ": remove the package muster-docker, and start Docker");
             }
-            var response = SocketRequests.send(
-                    UnixDomainSocketAddress.of(socket), request.getBytes(UTF_8), TIMEOUT, MAX_RESPONSE_BYTES);
-            var head = HEAD.matcher(response);
-            if (!head.lookingAt()) {
-                throw new IOException("it closed the connection");
-            }
-            return new Response(Integer.parseInt(head.group(1)), response.substring(head.end()));
-        } catch (IOException | UncheckedIOException e) {
+            return new SocketHttp(UnixDomainSocketAddress.of(socket), TIMEOUT, MAX_RESPONSE_BYTES)
+                    .send(method, path, body);
+        } catch (IOException e) {
             throw unavailable("does not answer at " + socket + " (" + e.getMessage() + "): check that it is running");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

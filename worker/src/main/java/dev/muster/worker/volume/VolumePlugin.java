@@ -1,18 +1,16 @@
 package dev.muster.worker.volume;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.dial.SocketHttp;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.SocketAddress;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * A plugin that speaks Docker's protocol for volumes: JSON by HTTP POST, on one connection for each call. Thread-safe;
@@ -23,7 +21,7 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
     private static final ObjectMapper JSON = JsonMapper.builder().build();
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_REASON_LENGTH = 500;
-    private static final Pattern ANSWER = Pattern.compile("(?s)HTTP/1[.][01] (\\d{3}).*?\r\n\r\n(.*)");
+    private static final String ACCEPT = "Accept: application/vnd.docker.plugins.v1.2+json";
 
     /** The handshake. Returns whether the plugin is one for volumes. */
     boolean activate() {
@@ -36,8 +34,12 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
     /** Whether its socket takes connections. A plugin that has crashed leaves the file behind. */
     boolean listens() {
         try {
-            return exchange("a connection", new byte[0]).isEmpty();
-        } catch (VolumeFailure _) {
+            http().connect();
+            return true;
+        } catch (IOException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
             return false;
         }
     }
@@ -85,35 +87,30 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
     }
 
     private JsonNode call(String method, String what, Map<String, Object> arguments) {
-        var body = JSON.valueToTree(arguments).toString();
-        // With HTTP/1.0 the answer has no chunks, and ends with the connection.
-        var request = "POST /" + method + " HTTP/1.0\r\nHost: plugin\r\n"
-                + "Accept: application/vnd.docker.plugins.v1.2+json\r\nContent-Type: application/json\r\n"
-                + "Content-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
-        var answer = ANSWER.matcher(exchange(what, request.getBytes(UTF_8)));
-        if (!answer.matches()) {
-            throw failure(VolumeFailure.Kind.IO, what, "it closed the connection without a response");
-        }
+        var response = send(method, what, JSON.valueToTree(arguments).toString());
         JsonNode json;
         try {
-            json = JSON.readTree(answer.group(2));
+            json = JSON.readTree(response.body());
         } catch (IOException _) {
-            throw failure(VolumeFailure.Kind.INVALID, what, answer.group(2).strip());
+            throw failure(VolumeFailure.Kind.INVALID, what, response.body().strip());
         }
         var error = json.path("Err").asText("");
-        if (!error.isEmpty() || !answer.group(1).equals("200")) {
-            throw failure(VolumeFailure.Kind.INVALID, what, error.isEmpty() ? "status " + answer.group(1) : error);
+        if (!error.isEmpty() || response.status() != 200) {
+            throw failure(VolumeFailure.Kind.INVALID, what, error.isEmpty() ? "status " + response.status() : error);
         }
         return json;
     }
 
-    /** Without a request it only connects. */
-    private String exchange(String what, byte[] request) {
+    private SocketHttp http() {
+        return new SocketHttp(address, timeout, MAX_ANSWER_BYTES);
+    }
+
+    private SocketHttp.Response send(String method, String what, String body) {
         try {
-            return SocketRequests.send(address, request, timeout, MAX_ANSWER_BYTES);
-        } catch (IOException e) {
+            return http().send("POST", "/" + method, body, ACCEPT);
+        } catch (SocketTimeoutException | EOFException e) {
             throw failure(VolumeFailure.Kind.IO, what, String.valueOf(e.getMessage()));
-        } catch (UncheckedIOException | UnresolvedAddressException e) {
+        } catch (IOException e) {
             throw failure(VolumeFailure.Kind.IO, what, "is it running at " + address + "? " + e.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

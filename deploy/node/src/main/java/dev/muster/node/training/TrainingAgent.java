@@ -14,6 +14,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
+import dev.muster.host.Sleep;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** A node whose tasks reach their desired state at once. One thread runs it, any thread may read. */
@@ -66,7 +66,7 @@ final class TrainingAgent {
             try {
                 follow(address, channel);
             } catch (StatusException | StatusRuntimeException _) {
-                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+                Sleep.sleep(RETRY_PAUSE);
             } catch (InterruptedException _) {
                 return;
             } finally {
@@ -123,10 +123,9 @@ final class TrainingAgent {
         var heartbeat = HeartbeatRequest.newBuilder().setSessionId(id).setWholeUsage(true);
         heartbeat.getUsageBuilder().setCpuPercent(number).setMemoryKib(1 << 20);
         try {
-            while (true) {
+            do {
                 var _ = dispatcher.heartbeat(heartbeat.build());
-                LockSupport.parkNanos(HEARTBEAT_INTERVAL.toNanos());
-            }
+            } while (Sleep.trySleep(HEARTBEAT_INTERVAL));
         } catch (StatusException _) {
             // The session has ended, and the next one sends its own.
         }

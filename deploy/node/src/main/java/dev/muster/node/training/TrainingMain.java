@@ -2,13 +2,13 @@ package dev.muster.node.training;
 
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.host.DurationText;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -28,7 +28,7 @@ public final class TrainingMain {
     public static void main(String[] arguments) {
         try {
             train(Path.of(arguments[0]));
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
             e.printStackTrace(System.err);
             System.exit(1);
         }
@@ -36,7 +36,7 @@ public final class TrainingMain {
         System.exit(0);
     }
 
-    private static void train(Path directory) throws IOException {
+    private static void train(Path directory) throws IOException, InterruptedException {
         var sources = new TimeAndRandomness(
                 InstantSource.system(), System::nanoTime, new SplittableRandom(), new SecureRandom());
         HostClasses.load(directory);
@@ -68,7 +68,7 @@ public final class TrainingMain {
             if (System.nanoTime() - begin > STEP_TIMEOUT.toNanos()) {
                 throw new IllegalStateException(what + " has not ended after " + DurationText.exact(STEP_TIMEOUT));
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            Sleep.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.node.training;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.dial.SocketHttp;
 import dev.muster.docker.cluster.ClusterRoutes;
 import dev.muster.docker.cluster.NodeNetworks;
 import dev.muster.docker.request.VersionNegotiation;
@@ -16,9 +17,8 @@ import dev.muster.node.host.BuildFacts;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -28,33 +28,34 @@ final class TrainingUser {
     private static final List<String> LISTS =
             List.of("/services?status=true", "/nodes", "/nodes/node-1", "/networks", "/swarm");
 
-    private final Path socket;
+    private final SocketHttp api;
 
     TrainingUser(ManagerNode manager, Path directory, InstantSource clock) {
-        this.socket = directory.resolve("api.sock");
+        var socket = directory.resolve("api.sock");
+        this.api = new SocketHttp(UnixDomainSocketAddress.of(socket), Duration.ofMinutes(10), Integer.MAX_VALUE);
         var router = new Router(new Gate(_ -> HttpCaller.ROOT));
         new ClusterRoutes(manager::control, NodeNetworks.NONE, clock).addTo(router);
         new ControlRoutes(manager::control, NodeNetworks.NONE, _ -> Optional.empty()).addTo(router);
         new HttpServer(new VersionNegotiation(router, BuildFacts.read().version())).listen(socket);
     }
 
-    void createNetwork() throws IOException {
-        call("POST /networks/create", """
+    void createNetwork() throws IOException, InterruptedException {
+        call("POST", "/networks/create", """
                 {"Name": "back", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.200.0.0/16"}]}}""");
     }
 
-    void createService(int number, int replicas) throws IOException {
-        call("POST /services/create", service(number, replicas, "first"));
+    void createService(int number, int replicas) throws IOException, InterruptedException {
+        call("POST", "/services/create", service(number, replicas, "first"));
     }
 
-    void updateService(int number, int replicas) throws IOException {
+    void updateService(int number, int replicas) throws IOException, InterruptedException {
         String path = "/services/web-" + number;
-        var version = new ObjectMapper().readTree(call("GET " + path, "")).at("/Version/Index");
-        call("POST " + path + "/update?version=" + version, service(number, replicas, "second"));
+        var version = new ObjectMapper().readTree(call("GET", path, "")).at("/Version/Index");
+        call("POST", path + "/update?version=" + version, service(number, replicas, "second"));
     }
 
-    void removeService(int number) throws IOException {
-        call("DELETE /services/web-" + number, "");
+    void removeService(int number) throws IOException, InterruptedException {
+        call("DELETE", "/services/web-" + number, "");
     }
 
     /** Some services have a port, some a network, some rules for their placement. */
@@ -75,23 +76,18 @@ final class TrainingUser {
     }
 
     /** Reads a service, its tasks, and one of the lists. */
-    void inspect(int number) throws IOException {
-        call("GET /services/web-" + number, "");
-        call("GET /tasks?filters=" + URLEncoder.encode("{\"service\":[\"web-" + number + "\"]}", ISO_8859_1), "");
-        call("GET " + LISTS.get(number % LISTS.size()), "");
+    void inspect(int number) throws IOException, InterruptedException {
+        call("GET", "/services/web-" + number, "");
+        call("GET", "/tasks?filters=" + URLEncoder.encode("{\"service\":[\"web-" + number + "\"]}", ISO_8859_1), "");
+        call("GET", LISTS.get(number % LISTS.size()), "");
     }
 
-    /** Returns the answer's body. With HTTP/1.0, it does not come in chunks. */
-    private String call(String request, String body) throws IOException {
-        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            String text = request + " HTTP/1.0\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                    + body.length() + "\r\n\r\n" + body;
-            Channels.newOutputStream(channel).write(text.getBytes(ISO_8859_1));
-            String answer = new String(Channels.newInputStream(channel).readAllBytes(), ISO_8859_1);
-            if (!answer.startsWith(" 2", "HTTP/1.0".length())) {
-                throw new IOException(request + ": " + answer);
-            }
-            return answer.substring(answer.indexOf("\r\n\r\n"));
+    /** Returns the response's body. */
+    private String call(String method, String path, String body) throws IOException, InterruptedException {
+        var response = api.send(method, path, body);
+        if (response.status() >= 300) {
+            throw new IOException(method + " " + path + ": " + response);
         }
+        return response.body();
     }
 }
