@@ -23,7 +23,7 @@ wanted=(
     docker-registry:docker-registry apache2-utils:htpasswd skopeo:skopeo nginx:nginx dnsmasq-base:dnsmasq
     wireguard-tools:wg wireguard-go:wireguard-go debian-archive-keyring:/usr/share/doc/debian-archive-keyring
 )
-wanted_by_package=(maven:mvn git:git curl:curl binutils:strip binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip
+wanted_by_package=(maven:mvn git:git curl:curl unzip:unzip binutils:strip binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip
     binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip debian-archive-keyring:/usr/share/doc/debian-archive-keyring)
 wanted_by_linters=(maven:mvn git:git shellcheck:shellcheck black:black mypy:mypy pylint:pylint nodejs:node npm:npm prometheus:promtool
     python3-docker:/usr/lib/python3/dist-packages/docker)
@@ -31,17 +31,18 @@ wanted_by_usual_tests=(busybox-static:busybox apparmor:apparmor_parser iputils-p
     chromium:chromium ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
     restic:restic rsync:rsync rclone:rclone fuse3:fusermount3 xfsprogs:mkfs.xfs btrfs-progs:mkfs.btrfs e2fsprogs:mke2fs zstd:zstd
     xz-utils:xz bzip2:bzip2 haproxy:haproxy keepalived:keepalived pebble:pebble lego:lego buildah:buildah)
-wanted_by_groups=(docker.io:dockerd patchelf:patchelf zsh:zsh binutils:strip lintian:lintian sudo:sudo prometheus-node-exporter:prometheus-node-exporter
+wanted_by_groups=(docker.io:dockerd patchelf:patchelf zsh:zsh unzip:unzip binutils:strip lintian:lintian sudo:sudo prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
     ufw:ufw firewalld:firewalld sqlite3:sqlite3 nghttp2-client:h2load mkdocs:mkdocs faketime:faketime mmdebstrap:mmdebstrap
     python3-aiosmtpd:/usr/lib/python3/dist-packages/aiosmtpd
     gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
     libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
-wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
+wanted_by_vm=(unzip:unzip binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 # Programs that Debian lacks, or has in an old version only. CondaPackage in the tests knows their folder too.
 programs_folder=/opt/muster-tests
+conda_for_linters=(actionlint=1.7.12)
 conda_for_tests=(docker-compose=5.5.1 cosign=3.0.4 rclone=1.73.3 go-sops=3.13.1)
 conda_for_all_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
 micromamba=${MAMBA_EXE:-micromamba}
@@ -119,7 +120,7 @@ install_conda_packages() {
         elif [ -n "${MUSTER_NEED_ALL:-}" ]; then
             die "needs conda-forge's $package: install micromamba, and run this again"
         else
-            say "cannot install conda-forge's $package without micromamba: the tests that need it are skipped"
+            say "cannot install conda-forge's $package without micromamba: the checks that need it are skipped"
         fi
     done
 }
@@ -205,6 +206,7 @@ if ! usable_jdk >/dev/null && distribution_has_jdk; then missing+=("$jdk_package
 if [ "${#missing[@]}" -gt 0 ]; then install_packages "${missing[@]}"; fi
 if ! usable_jdk >/dev/null; then install_conda_jdk; fi
 if [[ ${1:-} == --@(*tests|lint) ]]; then install_node_packages; fi
+if [ "${1:-}" = --lint ]; then install_conda_packages "${conda_for_linters[@]}"; fi
 if [[ ${1:-} == --*tests ]]; then install_docker_client; fi
 if [[ ${1:-} == --?(all-)tests ]]; then install_conda_packages "${conda_for_tests[@]}"; fi
 if [ "${1:-}" = --all-tests ]; then install_conda_packages "${conda_for_all_tests[@]}"; fi

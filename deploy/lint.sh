@@ -5,7 +5,7 @@
 # The linters for Java run with the compiler. test.sh then uses that build.
 
 set -euo pipefail
-export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
+export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH:/opt/muster-tests/actionlint/bin
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(dirname "$deploy")
 results=$deploy/target/lint-results
@@ -44,13 +44,20 @@ lint_java() {
     pass
 }
 
+# Every file of the source that is a shell script by its name or its first line.
 lint_scripts() {
     local file
-    for file in "$deploy"/*.sh "$deploy"/lib/{.,test}/*.sh "$deploy"/dist/*.sh "$deploy"/dist/debian/* "$deploy"/bin/* "$deploy"/examples/*/*.sh "$tree"/.ci/run \
-        "$tree"/worker/src/main/resources/dev/muster/worker/*/*.sh \
-        "$tree"/integration-tests/{*images/build.sh,src/test/resources/*/*.sh,images/*/rootfs/{*.sh,usr/local/bin/*}}; do
-        if [ -f "$file" ] && head -1 "$file" | grep -qE 'sh$|shell=(ba)?sh'; then check shellcheck -x -S warning "$file"; fi
-    done
+    cd "$tree"
+    while read -r file; do check shellcheck -x -S warning "$file"; done < <({ source_files && printf '.ci/run\0'; } |
+        xargs -0 awk '{ if (FILENAME ~ /[.](ba)?sh$/ || /^#!.*[ \/](ba)?sh$/) print FILENAME; nextfile }')
+}
+
+lint_workflows() {
+    if command -v actionlint >/dev/null; then
+        check env -C "$tree" actionlint .github/workflows/{test,release}.yml
+    else
+        skip "the workflows in .github" "they need actionlint, which micromamba installs"
+    fi
 }
 
 # Checks the files that Prometheus loads, and that each alert fires when it must, and only then.
@@ -74,5 +81,5 @@ rm -rf "$results"
 start_run
 if [ "$(id -u)" -eq 0 ]; then "$deploy/host-setup.sh" --lint; fi
 find_jdk
-run_jobs 2 < <(for name in java scripts python javascript monitoring; do echo "$name lint_$name"; done)
+run_jobs 2 < <(for name in java scripts python javascript monitoring workflows; do echo "$name lint_$name"; done)
 print_tally
