@@ -19,5 +19,6 @@
         <module>cli</module>
         <module>docker-api</module>
         <module>node</module>
+        <module>packaging</module>
     </modules>
 </project>

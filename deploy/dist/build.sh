@@ -9,7 +9,8 @@
 #   muster-docker_VERSION_all.deb      an addition that provides Docker's command name and socket
 #   muster-VERSION-linux-ARCH.tar.gz   for other distributions, with the same runtime
 #   muster-cli-VERSION.tar.gz          only the command, for any system with Java 25
-# The same commit and the same JDKs give the same bytes.
+#   SHA256SUMS                         the checksums of these files
+# Each has an SBOM (sbom.cdx.json) and THIRD-PARTY-NOTICES.txt. The same commit and the same JDKs give the same bytes.
 
 set -euo pipefail
 dist=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
@@ -30,19 +31,26 @@ usage() {
 
 java() { "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"; }
 
-# lib/cli has the command's jars; lib/node has the additional jars of the daemon, lib/native their native libraries.
+# tool CLASS ARGUMENT…: runs a class of the module packaging.
+tool() { java -cp "$deploy/packaging/target/classes:$root/lib/cli/*:$root/lib/node/*" "dev.muster.packaging.$1" "${@:2}"; }
+
+# lib/cli has the command's jars, and lib/node the additional jars of the daemon. lib/native has copies of their native
+# libraries: Netty would unpack these into /tmp, which a hardened host mounts with noexec.
 copy_jars() {
-    local jar common=() native=_x86_64
-    if [ "$architecture" = arm64 ]; then native=_aarch_64; fi
-    mkdir -p "$root/lib/cli" "$root/lib/node"
-    pack() { java -cp "$deploy/cli/target/classes:$deploy/cli/target/lib/*" dev.muster.cli.training.PackMain "$@"; }
-    pack "$root/lib/cli" "$native" "$deploy"/cli/target/muster-cli-*.jar "$deploy"/cli/target/lib/*.jar
+    local jar library native=x86_64 other=aarch_64
+    if [ "$architecture" = arm64 ]; then native=aarch_64 other=x86_64; fi
+    install -D -m 644 -t "$root/lib/cli" "$deploy"/cli/target/muster-cli-*.jar "$deploy"/cli/target/lib/*.jar
+    mkdir "$root/lib/node" "$root/lib/native"
     for jar in "$deploy"/node/target/muster-node-*.jar "$deploy"/node/target/lib/*.jar; do
-        [ -e "$root/lib/cli/${jar##*/}" ] || common+=("$jar")
+        if [ -e "$root/lib/cli/${jar##*/}" ] || [[ $jar == *-linux-$other.jar ]]; then continue; fi
+        cp "$jar" "$root/lib/node/"
+        for library in $(unzip -Z1 "$jar" | grep "_${native}[.]so$"); do unzip -qj "$jar" "$library" -d "$root/lib/native"; done
     done
-    pack "$root/lib/node" "$native" "${common[@]}"
-    "$strip" --strip-unneeded "$root"/lib/native/*.so
+    chmod 644 "$root"/lib/native/*
 }
+
+# add_contents FOLDER: its SBOM and its third-party notices. Fails if a jar is not the one that Maven has resolved.
+add_contents() { tool contents.ContentsMain "$1" "${1##*/}" "$(debian_version)" "$deploy/packaging/target/bom.json"; }
 
 # Gives every file the time of the commit. Caches are made afterwards, because they depend on the jars' times.
 set_times() { find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +; }
@@ -50,10 +58,12 @@ set_times() { find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +; }
 # Only the package's own runtime can make the command's start-up cache. If that is from another JDK, it may not run here:
 # then the package gets the script instead, and the installation runs it.
 add_startup_cache() {
+    step "package: start-up cache"
     if [ -n "$jdk" ]; then
+        "$deploy/lib/startup-classes.sh" >"$root/lib/cli/classes.list"
         install -m 755 "$deploy/lib/startup-cache.sh" "$root/lib/"
     else
-        step "package: start-up cache"
+        "$deploy/lib/startup-classes.sh" "$root/runtime/bin/java" >"$root/lib/cli/classes.list"
         "$deploy/lib/startup-cache.sh" "$root/bin/muster"
     fi
 }
@@ -71,7 +81,8 @@ build_tree() {
     mkdir -p "$root/deploy"
     cp -r "$deploy/docs" "$root/deploy/"
     mkdir "$root/man" "$root/completion"
-    java -cp "$root/lib/cli/*:$root/lib/node/*" dev.muster.cli.manual.ManualMain "$root/man" dev.muster.node.host.DaemonOptions
+    tool manual.ManualMain "$root/man"
+    add_contents "$root"
     for shell in bash zsh; do java -cp "$root/lib/cli/*" dev.muster.cli.MusterMain completion "$shell" >"$root/completion/muster.$shell"; done
     chmod -R u=rwX,go=rX "$root"
     set_times
@@ -94,6 +105,7 @@ build_archives() {
     install -D -m 644 -t "$cli/lib/cli" "$root"/lib/cli/*.jar
     install -m 644 "$deploy/lib/java.sh" "$cli/lib/"
     install -m 644 "$root/LICENSE" "$cli/"
+    add_contents "$cli"
     archive muster-cli "muster-cli-$version"
 }
 
@@ -102,7 +114,7 @@ remove_other_versions() {
     compgen -G "$out/muster_$(debian_version)_*.deb" >/dev/null || rm -f "$out"/muster*.{deb,tar.gz}
 }
 
-for command in mvn strip readelf dpkg-deb; do
+for command in mvn strip readelf unzip dpkg-deb; do
     command -v "$command" >/dev/null || die "$command is not installed; deploy/host-setup.sh --package installs it"
 done
 architecture=$(own_architecture) jdk='' strip=strip
@@ -142,4 +154,5 @@ step "package: archives"
 build_archives
 step "package: Debian packages"
 build_deb
+(cd "$out" && sha256sum muster*.{deb,tar.gz} >SHA256SUMS)
 rm -rf "$work"

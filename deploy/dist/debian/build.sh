@@ -31,8 +31,7 @@ package_files() {
     install_file 644 "$dist/debian/musterd.default" etc/default/musterd
     install_file 644 "$root/needrestart.conf" etc/needrestart/conf.d/muster.conf
     install_file 644 "$dist/debian/copyright" "$documents/copyright"
-    install_file 644 "$root/README.md" "$documents/README.md"
-    cp -r "$root/deploy" "$package/$documents/"
+    cp -r "$root"/{README.md,THIRD-PARTY-NOTICES.txt,sbom.cdx.json,deploy} "$package/$documents/"
     gzip -9n <"$root/CHANGELOG.md" >"$package/$documents/changelog.gz"
     debian_changelog | gzip -9n >"$package/$documents/changelog.Debian.gz"
     install_file 644 "$dist/debian/lintian-overrides" usr/share/lintian/overrides/muster

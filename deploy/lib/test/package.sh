@@ -9,7 +9,7 @@ own=$(own_architecture)
 build_package() {
     rm -rf "$dist"
     "$deploy/dist/build.sh"
-    (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums)
+    cp "$dist/SHA256SUMS" "$dist/sums"
 }
 
 # The packages from which a cluster is upgraded.
@@ -47,13 +47,26 @@ has_code() {
     if [ "$found" = "$2" ]; then pass; else fail "$3 has native code for '${found//$'\n'/, }' instead of '$2'"; fi
 }
 
+# has_contents FOLDER DOCUMENTS WHAT: checks that the SBOM has Maven's checksums of exactly these jars, and that the notices
+# name all its components.
+has_contents() {
+    local url listed=$2/sbom.cdx.json
+    check diff <(find "$1" -name '*.jar' -exec sha256sum {} + | cut -c1-64 | sort) \
+        <(jq -r '.components[].hashes[]? | select(.alg == "SHA-256").content' "$listed" | sort)
+    for url in $(jq -r '.components[] | select(.group != "dev.muster").purl' "$listed"); do
+        grep -qxF "$url" "$2/THIRD-PARTY-NOTICES.txt" || fail "the notices of $3 lack $url"
+    done
+}
+
 # check_package ARCHITECTURE
 check_package() {
     local root lib
     root=$(mktemp -d /tmp/muster-package.XXXX)
     lib=$root/usr/lib/muster/lib
     dpkg-deb -x "$dist"/muster_*_"$1".deb "$root"
-    has_code "$root" "$1" "the package for $1"
+    has_code "$lib/native" "$1" "the package for $1"
+    has_code "$lib/../runtime" "$1" "the runtime for $1"
+    has_contents "$lib/.." "$root/usr/share/doc/muster" "the package for $1"
     if compgen -G "$lib/native/libnetty_transport_native_epoll_*.so" >/dev/null; then pass; else fail "the package for $1 has no epoll"; fi
     if compgen -G "$lib/native/libnetty_tcnative_linux_*.so" >/dev/null; then pass; else fail "the package for $1 has no BoringSSL"; fi
     # A start-up cache fits only the architecture that has made it.
@@ -73,6 +86,7 @@ test_other_architecture() {
     elif "$deploy/dist/build.sh" --arch "$other"; then
         check_package "$other"
         if (cd "$dist" && sha256sum --quiet -c sums >&2); then pass; else fail "the build for $other changes the files for $own"; fi
+        check diff "$dist/SHA256SUMS" <(cd "$dist" && LC_ALL=C.UTF-8 && sha256sum muster*.{deb,tar.gz})
     else
         fail "dist/build.sh --arch $other"
     fi
@@ -85,7 +99,9 @@ test_laptop_archive() {
     tar -C "$root" -xzf "$dist"/muster-cli-*.tar.gz
     has_code "$root" "" "the archive for laptops"
     mkdir "$root/bin"
-    tar -C "$root" -xzf "$dist"/muster-*-linux-"$own".tar.gz muster/runtime
+    tar -C "$root" -xzf "$dist"/muster-*-linux-"$own".tar.gz
+    has_contents "$root/muster-cli" "$root/muster-cli" "the archive for laptops"
+    has_contents "$root/muster" "$root/muster" "the archive for hosts"
     ln -s ../muster-cli/bin/muster ../muster/runtime/bin/java "$root/bin/"
     # shellcheck disable=SC2016 # expanded in the namespace
     answer=$(echo 'services: {web: {image: nginx, command: [Grüße]}}' | unshare --mount bash -euc '

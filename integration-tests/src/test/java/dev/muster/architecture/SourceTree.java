@@ -26,6 +26,7 @@ public final class SourceTree {
             "deploy/cli",
             "deploy/docker-api",
             "deploy/node",
+            "deploy/packaging",
             "integration-tests");
 
     private SourceTree() {}

@@ -1,4 +1,4 @@
-package dev.muster.cli.training;
+package dev.muster.packaging.training;
 
 import com.google.protobuf.Message;
 import dev.muster.api.Annotations;

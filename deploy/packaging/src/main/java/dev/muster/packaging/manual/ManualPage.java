@@ -1,4 +1,4 @@
-package dev.muster.cli.manual;
+package dev.muster.packaging.manual;
 
 import dev.muster.api.text.LetterCase;
 import java.util.List;

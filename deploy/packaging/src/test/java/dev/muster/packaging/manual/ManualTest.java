@@ -1,28 +1,19 @@
-package dev.muster.cli.manual;
+package dev.muster.packaging.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 class ManualTest {
 
     @TempDir
     private Path directory;
 
-    @Command(name = "sampled", description = "A daemon.", footer = "And more.")
-    static final class Sample {
-        @Option(names = "--port", paramLabel = "PORT", description = "Where it listens (default: ${DEFAULT-VALUE}).")
-        int port = 7;
-    }
-
     @Test
-    void eachCommandHasAPageWithItsOptions() throws IOException, ReflectiveOperationException {
+    void eachCommandHasAPageWithItsOptions() throws IOException {
         ManualMain.main(new String[] {directory.toString()});
         assertThat(directory.resolve("muster.1"))
                 .content()
@@ -36,9 +27,10 @@ class ManualTest {
     }
 
     @Test
-    void aDaemonsPageHasItsDefaults() throws IOException, ReflectiveOperationException {
-        ManualMain.main(new String[] {directory.toString(), Sample.class.getName()});
-        assertThat(Files.readString(directory.resolve("sampled.8")))
-                .contains(".TP\n\\fB\\-\\-port PORT\\fR\nWhere it listens (default: 7).\n", "And more.");
+    void theDaemonsPageHasItsDefaults() throws IOException {
+        ManualMain.main(new String[] {directory.toString()});
+        assertThat(directory.resolve("musterd.8"))
+                .content()
+                .contains(".TP\n\\fB\\-\\-data\\-dir", "/var/lib/muster", "MUSTER_HEAP");
     }
 }

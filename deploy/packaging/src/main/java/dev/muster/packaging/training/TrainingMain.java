@@ -1,4 +1,4 @@
-package dev.muster.cli.training;
+package dev.muster.packaging.training;
 
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;

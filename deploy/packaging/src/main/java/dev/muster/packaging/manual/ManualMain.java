@@ -1,4 +1,4 @@
-package dev.muster.cli.manual;
+package dev.muster.packaging.manual;
 
 import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
@@ -8,6 +8,7 @@ import dev.muster.cli.command.Examples;
 import dev.muster.cli.flag.Flag;
 import dev.muster.cli.flag.FlagModel;
 import dev.muster.cli.flag.Flags;
+import dev.muster.node.host.DaemonOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Writes the manual pages: one for {@code muster}, one for each of its commands, and one for each daemon. */
+/** Writes the manual pages: one for {@code muster}, one for each of its commands, and one for the daemon. */
 public final class ManualMain {
 
     private static final int COMMANDS = 1;
@@ -28,13 +29,11 @@ public final class ManualMain {
         this.directory = directory;
     }
 
-    /** Arguments: the directory to write to, then the classes with the options of daemons, as picocli reads them. */
-    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    /** Argument: the directory to write to. */
+    public static void main(String[] arguments) throws IOException {
         var manual = new ManualMain(Path.of(arguments[0]));
         manual.writeAll(Muster.commands());
-        for (int i = 1; i < arguments.length; i++) {
-            manual.writeDaemon(new CommandLine(Class.forName(arguments[i])).getCommandSpec());
-        }
+        manual.writeDaemon(new CommandLine(DaemonOptions.class).getCommandSpec());
     }
 
     private void write(String name, int section, ManualPage page) throws IOException {

@@ -1,0 +1,49 @@
+package dev.muster.packaging.contents;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import java.util.UUID;
+
+/** A package's software bill of materials, in CycloneDX. The same components give the same bytes. Pure. */
+final class Sbom {
+
+    private Sbom() {}
+
+    /** @param libraries Maven's list, which says what each library depends on */
+    static JsonNode of(String name, String version, List<Component> components, JsonNode libraries) {
+        var references = components.stream().map(Component::reference).toList();
+        var sbom = JsonNodeFactory.instance.objectNode();
+        sbom.put("bomFormat", "CycloneDX").put("version", 1).set("specVersion", libraries.path("specVersion"));
+        var subject = sbom.putObject("metadata").putObject("component");
+        subject.put("type", "application")
+                .put("bom-ref", name)
+                .put("name", name)
+                .put("version", version);
+        subject.putArray("licenses").addObject().put("expression", "Apache-2.0");
+        sbom.putArray("components")
+                .addAll(components.stream().map(Component::json).toList());
+
+        var dependencies = sbom.putArray("dependencies");
+        var ofSubject = dependencies.addObject().put("ref", name).putArray("dependsOn");
+        components.stream()
+                .filter(component -> component.isOurs() || !component.isJar())
+                .forEach(component -> ofSubject.add(component.reference()));
+        for (var library : libraries.path("dependencies")) {
+            if (references.contains(library.path("ref").asText())) {
+                var shipped =
+                        library.path("dependsOn").valueStream().filter(used -> references.contains(used.asText()));
+                dependencies
+                        .addObject()
+                        .put("ref", library.path("ref").asText())
+                        .putArray("dependsOn")
+                        .addAll(shipped.toList());
+            }
+        }
+        return sbom.put(
+                "serialNumber",
+                "urn:uuid:" + UUID.nameUUIDFromBytes(sbom.toString().getBytes(UTF_8)));
+    }
+}
