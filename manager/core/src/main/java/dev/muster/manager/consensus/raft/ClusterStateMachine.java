@@ -8,7 +8,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.LogEntry;
 import dev.muster.host.ThreadPriority;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
-import dev.muster.manager.consensus.raft.ratis.MembersFile;
+import dev.muster.manager.consensus.raft.ratis.MembersCopy;
 import dev.muster.manager.consensus.raft.ratis.PendingTruncations;
 import dev.muster.manager.consensus.raft.ratis.ReceivedSnapshots;
 import dev.muster.manager.state.ClusterReducer;
@@ -52,7 +52,7 @@ final class ClusterStateMachine extends BaseStateMachine {
     private final Consumer<Throwable> failed;
     private final SnapshotStorage storage;
     private final Path group;
-    private final MembersFile members;
+    private final MembersCopy members;
     private final SnapshotTaker snapshots;
     private final Duration followerTimeout;
     private final RaftMeters meters;
@@ -83,7 +83,7 @@ final class ClusterStateMachine extends BaseStateMachine {
         this.storage = storage;
         this.failed = failed;
         this.group = group;
-        this.members = new MembersFile(group);
+        this.members = new MembersCopy(group);
         this.snapshots = snapshots;
         this.followerTimeout = followerTimeout;
         this.meters = meters;

@@ -56,9 +56,9 @@ public final class RaftMeta {
                     Long.toString(term));
         }
         var members = log.resolve(MEMBERS);
-        var kept = new MembersFile(group).read();
-        if (Files.exists(members) && MembersFile.readWhole(members).isEmpty() && kept.isPresent()) {
-            AtomicFiles.replace(members, kept.get());
+        var copy = new MembersCopy(group).read();
+        if (Files.exists(members) && MembersCopy.readWhole(members).isEmpty() && copy.isPresent()) {
+            AtomicFiles.replace(members, copy.get());
             LOG.log(WARNING, "{0} was lost on a full disk; it is restored from the stored copy", members);
         }
     }

@@ -5,7 +5,7 @@
  * <ul>
  *   <li>Answers before the data is on the disk: {@link AcknowledgementLimit}, {@link PendingTruncations},
  *       {@link DurableAnswers}.
- *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link MembersFile},
+ *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link MembersCopy},
  *       {@link ReceivedSnapshots}.
  *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks},
  *       {@link DeadLeaderCheck}, {@link FollowerRole}.

@@ -21,7 +21,7 @@ class RaftMetaTest {
         var members = RaftConfigurationProto.newBuilder()
                 .addPeers(RaftPeerProto.newBuilder().setAddress("10.0.0.1:2378"))
                 .build();
-        new MembersFile(group).changed(7, 20, members);
+        new MembersCopy(group).changed(7, 20, members);
 
         RaftMeta.repair(group, "n1.log", 7);
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Test: {@code FullDiskTest.membersForWhichThereIsNoRoomAreRestoredBeforeTheNextStart}.
  */
-public final class MembersFile {
-    private static final System.Logger LOG = System.getLogger(MembersFile.class.getName());
+public final class MembersCopy {
+    private static final System.Logger LOG = System.getLogger(MembersCopy.class.getName());
     private static final String NAME = "members-kept";
 
     private final Path file;
@@ -32,7 +32,7 @@ public final class MembersFile {
     /**
      * @param group the group's directory
      */
-    public MembersFile(Path group) {
+    public MembersCopy(Path group) {
         this.file = group.resolve(NAME);
     }
 
