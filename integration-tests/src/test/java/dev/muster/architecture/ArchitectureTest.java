@@ -22,7 +22,6 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.loop.LeaderTerm;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -286,15 +285,15 @@ class ArchitectureTest {
     /** The HTTP server and the calls cannot see {@code LetterCase}, and change the case of their own constants only. */
     @Test
     void theCaseOfTextsIsChangedInLinearTime() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages("dev.muster.http..", "dev.muster.rpc..")
-                .should()
-                .callMethod(String.class, "toLowerCase", Locale.class)
-                .orShould()
-                .callMethod(String.class, "toUpperCase", Locale.class)
-                .because("LetterCase does it in linear time")
-                .check(classes);
+        var change = use("java.lang.String.to(Lower|Upper)Case[(]java.util.Locale[)]");
+        onlyIn(change.as("a change of case without LetterCase"), "dev.muster.http..", "dev.muster.rpc..");
+    }
+
+    /** Java is going to refuse that for final fields (JEP 500). */
+    @Test
+    void noFieldIsWrittenByReflection() {
+        var write = use("java.lang.reflect.Field.set(?!Accessible).*");
+        noClasses().should().accessTargetWhere(write).check(classes);
     }
 
     @Test

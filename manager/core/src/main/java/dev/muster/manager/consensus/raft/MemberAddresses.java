@@ -13,11 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -58,9 +56,9 @@ final class MemberAddresses {
         this.inForce = Map.copyOf(recorded);
     }
 
-    /** HOST:PORT of a member; empty if it is at its first address. */
-    Optional<String> of(String member) {
-        return Optional.ofNullable(inForce.get(member));
+    /** HOST:PORT by member. The others are at their first address. */
+    Map<String, String> inForce() {
+        return inForce;
     }
 
     /** A member has said where it is. That counts before the state has it, because the commit may need this member. */
@@ -68,8 +66,8 @@ final class MemberAddresses {
         announced.put(member, new Announcement(address, now));
     }
 
-    /** Puts the state's addresses and the announcements into force; returns the members whose address has changed. */
-    synchronized List<String> follow(ClusterState state, List<GroupMembers.Member> group, Instant now) {
+    /** Puts the state's addresses and the announcements into force. */
+    synchronized void follow(ClusterState state, List<GroupMembers.Member> group, Instant now) {
         if (state.cluster().isPresent() && state.version() >= version) {
             var moved = moved(state, group);
             if (!moved.equals(recorded) || !onDisk) {
@@ -83,28 +81,26 @@ final class MemberAddresses {
         var next = new HashMap<>(recorded);
         announced.forEach((member, one) -> next.put(member, one.address()));
         inForce = Map.copyOf(next);
-        var changed = new ArrayList<String>();
         for (var member : group) {
             var id = member.id().text();
             var address = next.getOrDefault(id, member.address());
             if (!address.equals(before.getOrDefault(id, member.address()))) {
                 LOG.log(INFO, "Raft member {0} is now at {1}", id, address);
-                changed.add(id);
             }
         }
-        return changed;
     }
 
     private static Map<String, String> moved(ClusterState state, List<GroupMembers.Member> group) {
         var moved = new TreeMap<String, String>();
         for (var member : group) {
-            state.node(member.id().nodeId())
+            var id = member.id().text();
+            var status = state.node(member.id().nodeId())
                     .map(Node::getManagerStatus)
-                    .filter(status ->
-                            status.getRaftMemberId().equals(member.id().text()))
-                    .map(ManagerStatus::getRaftAddress)
-                    .filter(address -> !address.isEmpty() && !address.equals(member.address()))
-                    .ifPresent(address -> moved.put(member.id().text(), address));
+                    .orElse(ManagerStatus.getDefaultInstance());
+            var address = status.getRaftAddress();
+            if (status.getRaftMemberId().equals(id) && !address.isEmpty() && !address.equals(member.address())) {
+                moved.put(id, address);
+            }
         }
         return moved;
     }

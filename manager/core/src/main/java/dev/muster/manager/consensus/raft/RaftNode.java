@@ -110,8 +110,9 @@ public final class RaftNode implements Proposer, AutoCloseable {
                     RaftGroup.valueOf(groupId, first || seed.isPresent() ? List.of(self) : List.of()),
                     new SnapshotStorage(seed),
                     failed);
-            this.connections = new PeerAddresses(built, addresses::of);
             this.division = built.getDivision(groupId);
+            this.connections = new PeerAddresses(division, addresses::inForce);
+            connections.update();
         } catch (IOException | RuntimeException e) {
             throw startFailed(built, e);
         }
@@ -293,9 +294,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
 
     /** Connects to members that have moved at their new addresses. To be called now and then. */
     public void followAddresses(Instant now) {
-        addresses.follow(states.current(), group.all(), now).stream()
-                .filter(member -> !member.equals(self().text()))
-                .forEach(connections::reconnect);
+        addresses.follow(states.current(), group.all(), now);
+        connections.update();
     }
 
     /** Connects to the other members, so that an election need not wait for it. To be called now and then. */

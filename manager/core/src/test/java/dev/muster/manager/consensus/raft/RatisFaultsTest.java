@@ -9,8 +9,10 @@ import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogBase;
@@ -98,6 +100,18 @@ class RatisFaultsTest {
         }
     }
 
+    @Test
+    void aMemberIsCalledAtItsAnnouncedAddressUntilThatExpires() {
+        var second = managers.add("n2", first);
+        await("n1 answers", () -> answers(second, "n1"));
+
+        second.raft().moved(TestManagers.member("n1").text(), managers.address("unused"), Instant.EPOCH);
+        assertThat(answers(second, "n1")).isFalse();
+
+        second.raft().followAddresses(Instant.EPOCH.plusSeconds(60));
+        await("n1 answers again", () -> answers(second, "n1"));
+    }
+
     private static boolean answers(Manager asking, String id) {
         var answer = new CompletableFuture<Boolean>();
         asking.raft().ask(TestManagers.member(id), answer::complete);
@@ -110,7 +124,9 @@ class RatisFaultsTest {
         var log = division(first).getRaftLog();
         var lock = (ReentrantReadWriteLock) field(RaftLogBase.class, "lock").get(log);
         var cache = field(log.getClass(), "cache").get(log);
-        field(cache.getClass(), "maxCachedSegments").set(cache, -1);
+        var segment = field(cache.getClass(), "openSegment").get(cache);
+        // Only a cache that is too large is evicted.
+        ((AtomicLong) field(segment.getClass(), "totalCacheSize").get(segment)).addAndGet(1L << 30);
         var eviction = (AwaitToRun) field(log.getClass(), "cacheEviction").get(log);
         var stop = Thread.ofPlatform().daemon().unstarted(() -> managers.stop(first));
         lock.readLock().lock();

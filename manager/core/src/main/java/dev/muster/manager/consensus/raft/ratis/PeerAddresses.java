@@ -1,17 +1,19 @@
 package dev.muster.manager.consensus.raft.ratis;
 
-import java.io.IOException;
-import java.util.Optional;
-import java.util.function.Function;
+import java.io.Closeable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.util.PeerProxyMap;
-import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Makes Ratis connect to a member at another address than the group has for it. Any thread.
+ * Makes Ratis connect to a member at another address than the group has for it. Ratis has no call that replaces an
+ * entry of its map of peers, so this class reaches into the map. Any thread.
  *
  * <p>Fault of Ratis 3.3.0: a member keeps its first address. A change of the group that only changes an address is
  * ignored, and connections are made to the first address even after the member was removed and added again.
@@ -19,33 +21,73 @@ import org.apache.ratis.util.function.CheckedFunction;
  * <p>Test: {@code ManagerMovesTest}.
  */
 public final class PeerAddresses {
+    private final RaftServer.Division division;
     private final PeerProxyMap<?> proxies;
+    private final Supplier<Map<String, String>> moved;
+
+    /** @param moved HOST:PORT of the members that may not be at their first address, by their ids */
+    public PeerAddresses(RaftServer.Division division, Supplier<Map<String, String>> moved) {
+        this.division = division;
+        this.proxies = ((RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc()).getProxies();
+        this.moved = moved;
+    }
 
     /**
-     * Call it before the server starts.
-     *
-     * @param moved HOST:PORT of a member by its id; empty if it is at its first address
+     * Gives Ratis the current addresses, and closes the connections to old ones. Call it before the server starts, after
+     * a move, and now and then: a change of the group during a reconnect can bring a first address back.
      */
-    @SuppressWarnings("unchecked")
-    public PeerAddresses(RaftServer server, Function<String, Optional<String>> moved) {
-        this.proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
-        try {
-            var field = PeerProxyMap.class.getDeclaredField("createProxy");
-            field.setAccessible(true);
-            var connect = (CheckedFunction<RaftPeer, Object, IOException>) field.get(proxies);
-            CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> connect.apply(moved.apply(
-                            peer.getId().toString())
-                    .map(address ->
-                            RaftPeer.newBuilder(peer).setAddress(address).build())
-                    .orElse(peer));
-            field.set(proxies, redirected);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this version of Ratis connects to its peers in another way", e);
+    public void update() {
+        // Closing may take seconds, so it is done outside of the lock.
+        try (var outdated = spareMap()) {
+            replaceOutdated(entries(outdated));
         }
     }
 
-    /** Closes the connections to a member of the group. The next message opens new ones. */
-    public void reconnect(String member) {
-        proxies.resetProxy(RaftPeerId.valueOf(member));
+    private synchronized void replaceOutdated(Map<RaftPeerId, Object> outdated) {
+        var addresses = new HashMap<RaftPeerId, String>();
+        division.getRaftConf().getCurrentPeers().forEach(peer -> addresses.put(peer.getId(), peer.getAddress()));
+        moved.get().forEach((member, address) -> addresses.put(RaftPeerId.valueOf(member), address));
+        addresses.remove(division.getId());
+        var entries = entries(proxies);
+        addresses.forEach((id, address) -> {
+            var entry = entries.get(id);
+            if (entry == null || !address.equals(((RaftPeer) read(entry, "peer")).getAddress())) {
+                var old = entries.put(id, closedEntry(id, address));
+                // Replaces the closed entry with one that connects to the same address.
+                proxies.resetProxy(id);
+                if (old != null) {
+                    outdated.put(id, old);
+                }
+            }
+        });
+    }
+
+    /** A call that meets this entry fails like one that meets any reconnect, and is repeated. */
+    private static Object closedEntry(RaftPeerId id, String address) {
+        try (var spare = spareMap()) {
+            spare.addRaftPeers(
+                    RaftPeer.newBuilder().setId(id).setAddress(address).build());
+            return Objects.requireNonNull(entries(spare).get(id));
+        }
+    }
+
+    /** Only a map can make and close entries. This one never connects. */
+    private static PeerProxyMap<Closeable> spareMap() {
+        return new PeerProxyMap<>("moved", _ -> () -> {});
+    }
+
+    @SuppressWarnings("unchecked") // The class of the entries is private.
+    private static Map<RaftPeerId, Object> entries(PeerProxyMap<?> map) {
+        return (Map<RaftPeerId, Object>) read(map, "peers");
+    }
+
+    private static Object read(Object owner, String name) {
+        try {
+            var field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of Ratis keeps its peers in another way", e);
+        }
     }
 }
