@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that this manager still leads, by asking the others for the newest term that they know. As long as a majority
  * knows no term later than this manager's, there is no leader in a later term. Ratis has a similar check, but reuses an
- * earlier result as long as nothing is committed, so a leader that was cut off would keep answering.
+ * earlier result as long as nothing is committed, so a leader that was cut off would keep answering. It can go when
+ * Ratis confirms each read with a later round of heartbeats, so that {@code FrozenLeaderIT} passes without it.
  *
  * <p>One round of questions runs at a time. Readers that arrive meanwhile share the next round, which begins after all
  * of them have arrived. Any thread.

@@ -28,7 +28,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * allowed: Ratis' client and admin services are used within the process, and are closed to everybody here. Any thread.
  *
  * <p>Messages for another member are refused too. A host may have the address of a member that is gone for good, and
- * Ratis would answer in its place: the leader would count one log as two.
+ * Ratis would answer in its place: the leader would count one log as two. That check can go when Ratis refuses them
+ * itself, so that {@code CallerCheckTest.aMemberDoesNotAnswerForAnotherThatHadItsAddress} passes without it.
  *
  * @param self the member that listens here
  */

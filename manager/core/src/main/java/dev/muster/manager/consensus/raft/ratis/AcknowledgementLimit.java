@@ -17,7 +17,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * <p>Fault of Ratis 3.3.0: it acknowledges an entry immediately if it arrives a second time on a new stream, even while
  * the first copy waits for its sync, or for the truncation of the entries that it replaces.
  *
- * <p>Test: {@code AcknowledgementsTest.entriesThatComeAgainOnANewStreamAreAcknowledgedOnlyAsFarAsTheyAreStored}.
+ * <p>It can go when Ratis answers a repeated entry only after its sync, so that
+ * {@code AcknowledgementsTest.entriesThatComeAgainOnANewStreamAreAcknowledgedOnlyAsFarAsTheyAreStored} passes without
+ * it.
  *
  * @param member the state machine of the member that answers
  */

@@ -19,7 +19,8 @@ import org.apache.ratis.server.leader.LogAppender;
  * <p>Fault of Ratis 3.3.0: it announces a commit only with the next entry, or half an election timeout later, so a read
  * on a follower waits that long.
  *
- * <p>Test: {@code RatisFaultsTest.aFollowerLearnsOfEachCommitBeforeTheNextHeartbeat}.
+ * <p>It can go when Ratis announces commits at once and {@link RepeatingAppender} is gone, so that
+ * {@code RatisFaultsTest.aFollowerLearnsOfEachCommitBeforeTheNextHeartbeat} passes without it.
  */
 public final class AnnouncingRpc implements RpcType {
     @Override

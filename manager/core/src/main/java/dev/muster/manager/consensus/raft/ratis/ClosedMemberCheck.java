@@ -13,7 +13,8 @@ import org.apache.ratis.util.LifeCycle;
  * <p>Fault of Ratis 3.3.0: after an unexpected error while it writes or applies the log, it closes the member, tells
  * nobody, and keeps the port open.
  *
- * <p>Test: {@code InterruptedMemberTest.aMemberThatRatisClosesIsReportedAndStartsAgain}.
+ * <p>It can go when Ratis tells the state machine whenever it closes a member, so that
+ * {@code InterruptedMemberTest.aMemberThatRatisClosesIsReportedAndStartsAgain} passes without it.
  */
 public final class ClosedMemberCheck {
     private final RaftServer.Division division;

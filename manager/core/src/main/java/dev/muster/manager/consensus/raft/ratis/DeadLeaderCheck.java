@@ -33,7 +33,8 @@ import org.apache.ratis.util.NetUtils;
  *
  * <p>Fault of Ratis 3.3.0: it notices a dead leader only by its silence.
  *
- * <p>Test: {@code DeadLeaderTest}.
+ * <p>It can go when a follower of Ratis stands as soon as its leader's process ends, so that {@code DeadLeaderTest}
+ * passes without it.
  */
 public final class DeadLeaderCheck implements ServerInterceptor {
     private static final System.Logger LOG = System.getLogger(DeadLeaderCheck.class.getName());

@@ -22,7 +22,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * <p>Fault of Ratis 3.3.0: it renames the files of votes and snapshots into place, and does not sync the directories,
  * so a power cut can undo what it has answered.
  *
- * <p>Test: {@code PowerCutTest.theTermOfALeaderAndAVoteAreOnTheDiskWhenTheyAreAnswered}.
+ * <p>It can go when Ratis syncs these directories before it answers, so that
+ * {@code PowerCutTest.theTermOfALeaderAndAVoteAreOnTheDiskWhenTheyAreAnswered} passes without it.
  *
  * @param member the state machine of the member that answers
  * @param group the group's directory

@@ -17,7 +17,8 @@ import org.apache.ratis.util.NettyUtils;
  * <p>Fault of Ratis 3.3.0: on 0.0.0.0 it accepts IPv6 too, past the guards and firewall rules, which cover IPv4. gRPC
  * accepts another kind of socket only together with event loops.
  *
- * <p>Test: {@code EventLoopsTest}. {@code ManagerNodeCloseTest} checks that the threads end.
+ * <p>It can go when Ratis can listen on IPv4 alone, so that {@code EventLoopsTest} passes without it.
+ * {@code ManagerNodeCloseTest} checks that the threads end.
  */
 public final class EventLoops implements AutoCloseable {
     private static final int THREADS = 2;

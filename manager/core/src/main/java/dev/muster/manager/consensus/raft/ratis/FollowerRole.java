@@ -11,7 +11,7 @@ import org.apache.ratis.util.LifeCycle;
  *
  * <p>Fault of Ratis 3.3.0: its only public way to begin an election skips the pre-vote, and so deposes a live leader.
  *
- * <p>Test: {@code DeadLeaderTest}.
+ * <p>It can go when Ratis has a public call that asks for pre-votes, so that {@code DeadLeaderTest} passes without it.
  */
 record FollowerRole(RaftServer.Division division) {
     private static final Method STATE = method("RaftServerImpl", "getState");

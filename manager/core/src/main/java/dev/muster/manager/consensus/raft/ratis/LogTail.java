@@ -20,7 +20,8 @@ import java.util.zip.CRC32C;
  * <p>Fault of Ratis 3.3.0: it gives up on a last entry whose checksum is wrong, so it never starts again after a kill
  * or a full disk in the middle of a write.
  *
- * <p>Test: {@code RaftNodeTest.startsAfterACrashInTheMiddleOfAWrite}.
+ * <p>It can go when Ratis cuts off a half-written last entry itself, so that
+ * {@code RaftNodeTest.startsAfterACrashInTheMiddleOfAWrite} passes without it.
  */
 public final class LogTail {
     private static final System.Logger LOG = System.getLogger(LogTail.class.getName());

@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * Keeps connections open between followers, and pings other members. Any thread.
  *
  * <p>Fault of Ratis 3.3.0: followers connect only when one of them asks for a vote, so an election waits for the
- * handshakes, and a new leader for those of its heartbeats, which have a connection of their own. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
- * come back is not asked. And it keeps a connection that delivers nothing: when a cut link works again, TCP waits up to
- * two minutes before it repeats the lost packets.
+ * handshakes, and a new leader for those of its heartbeats, which have a connection of their own. After failures its
+ * gRPC waits up to two minutes before it retries, and in that time a member that has come back is not asked. And it
+ * keeps a connection that delivers nothing: when a cut link works again, TCP waits up to two minutes before it repeats
+ * the lost packets.
  *
- * <p>Test: {@code DeadLeaderTest} counts the connections, {@code SilentFollowerTest}, and
- * {@code RatisFaultsTest.pingsToAMemberThatIsAwayWaitForNoBackoff}.
+ * <p>It can go when Ratis keeps followers connected and replaces dead connections in seconds, so that
+ * {@code DeadLeaderTest}, {@code SilentFollowerTest} and
+ * {@code RatisFaultsTest.pingsToAMemberThatIsAwayWaitForNoBackoff} pass without it.
  *
  * @param division this member's part of the group
  */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Fault of Ratis 3.3.0: its own file of members is empty after a change on a full disk, and it only logs an error
  * about that.
  *
- * <p>Test: {@code FullDiskTest.membersForWhichThereIsNoRoomAreRestoredBeforeTheNextStart}.
+ * <p>It can go when Ratis keeps the old file and repeats a write that failed, so that
+ * {@code FullDiskTest.membersForWhichThereIsNoRoomAreRestoredBeforeTheNextStart} passes without it.
  */
 public final class MembersCopy {
     private static final System.Logger LOG = System.getLogger(MembersCopy.class.getName());

@@ -11,7 +11,8 @@ import org.apache.ratis.server.RaftServer;
  *
  * <p>Fault of Ratis 3.3.0: it closes a member before its port, and logs an error for each message in between.
  *
- * <p>Test: {@code RatisLogTest.aMessageToAMemberThatIsClosedBeforeItsPortLogsNoError}.
+ * <p>It can go when Ratis closes the port first or logs no error for this, so that
+ * {@code RatisLogTest.aMessageToAMemberThatIsClosedBeforeItsPortLogsNoError} passes without it.
  */
 public final class NotReadyFilter {
     /** The references are kept, because a logger that is garbage-collected loses its filter. */

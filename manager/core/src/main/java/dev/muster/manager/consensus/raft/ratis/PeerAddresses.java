@@ -18,7 +18,8 @@ import org.apache.ratis.util.PeerProxyMap;
  * <p>Fault of Ratis 3.3.0: a member keeps its first address. A change of the group that only changes an address is
  * ignored, and connections are made to the first address even after the member was removed and added again.
  *
- * <p>Test: {@code ManagerMovesTest}.
+ * <p>It can go when Ratis lets a caller replace the address of a peer without a commit, so that
+ * {@code ManagerMovesTest} passes without it.
  */
 public final class PeerAddresses {
     private final RaftServer.Division division;

@@ -12,7 +12,8 @@ import org.apache.ratis.statemachine.StateMachine;
  * <p>Fault of Ratis 3.3.0: until a truncation is finished, its flush index counts entries of a deposed leader, while
  * the new entries are only in memory.
  *
- * <p>Test: {@code PowerCutTest.aRepeatedEntryIsNotAcknowledgedWhileTheDiskHasTheOneThatItReplaces}.
+ * <p>It can go when Ratis lowers its flush index before it takes the new entries, so that
+ * {@code PowerCutTest.aRepeatedEntryIsNotAcknowledgedWhileTheDiskHasTheOneThatItReplaces} passes without it.
  */
 public final class PendingTruncations implements StateMachine.DataApi {
     /** At most as many as the writer's queue holds. */

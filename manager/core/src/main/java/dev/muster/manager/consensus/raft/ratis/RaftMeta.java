@@ -19,7 +19,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  *
  * <p>Fault of Ratis 3.3.0: on a full disk it renames an empty temporary file over the good one, and never starts again.
  *
- * <p>Test: {@code FullDiskTest.aVoteForWhichThereIsNoRoomLeavesAManagerThatStartsAgain}.
+ * <p>It can go when Ratis keeps the old file after a failed write, so that
+ * {@code FullDiskTest.aVoteForWhichThereIsNoRoomLeavesAManagerThatStartsAgain} passes without it.
  */
 public final class RaftMeta {
     private static final System.Logger LOG = System.getLogger(RaftMeta.class.getName());

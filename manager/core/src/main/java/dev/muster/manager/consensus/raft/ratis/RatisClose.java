@@ -16,7 +16,8 @@ import java.util.concurrent.FutureTask;
  * <p>Fault of Ratis 3.3.0: it can deadlock if a new leader's first entry arrives during the close. It closes its log
  * under a lock, and waits there for a thread that needs the same lock.
  *
- * <p>Test: {@code RatisFaultsTest.aMemberThatDeadlocksWhileItClosesReleasesItsPortAndFiles}.
+ * <p>It can go when Ratis stops the eviction of its cache before it locks the log, so that
+ * {@code RatisFaultsTest.aMemberThatDeadlocksWhileItClosesReleasesItsPortAndFiles} passes without it.
  */
 public final class RatisClose {
     private static final System.Logger LOG = System.getLogger(RatisClose.class.getName());

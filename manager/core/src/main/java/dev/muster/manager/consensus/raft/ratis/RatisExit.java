@@ -8,7 +8,8 @@ import org.apache.ratis.util.ExitUtils;
  * <p>Fault of Ratis 3.3.0: it exits when it cannot bind its port, and when any thread of the process, including ours,
  * throws an uncaught exception.
  *
- * <p>Test: {@code RatisExitTest}.
+ * <p>It can go when Ratis throws in place of exiting and sets no global handler, so that {@code RatisExitTest} passes
+ * without it.
  */
 public final class RatisExit {
     private RatisExit() {}

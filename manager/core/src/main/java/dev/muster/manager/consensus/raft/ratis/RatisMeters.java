@@ -25,7 +25,8 @@ import org.apache.ratis.util.TimeDuration;
  *
  * <p>Fault of Ratis 3.3.0: it reports that duration only to a global registry, under internal names.
  *
- * <p>Test: {@code RatisFaultsTest.theSyncsOfARealLogAreTimed}.
+ * <p>It can go when Ratis takes a registry for each server, so that {@code RatisFaultsTest.theSyncsOfARealLogAreTimed}
+ * passes without it.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final String LOG = "log_worker";

@@ -19,8 +19,9 @@ import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
  * <p>Fault of Ratis 3.3.0: it syncs none of this, does not recover from a crash between the steps, and removes nothing
  * that a broken transfer leaves.
  *
- * <p>Test: {@code InterruptedMemberTest}, and
- * {@code PowerCutTest.aManagerThatJoinsStartsFromItsDiskOfAnyMomentWithAllThatItAcknowledged}.
+ * <p>It can go when Ratis syncs a received snapshot and cleans up after a broken installation, so that
+ * {@code InterruptedMemberTest} and
+ * {@code PowerCutTest.aManagerThatJoinsStartsFromItsDiskOfAnyMomentWithAllThatItAcknowledged} pass without it.
  */
 public final class ReceivedSnapshots {
     /** Followed by the first index. A closed segment is log_FIRST-LAST. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Fault of Ratis 3.3.0: it learns what a follower has only from the answers to entries, not from heartbeats. After a
  * broken connection it waits for the next entry, which Muster holds back until the earlier ones are committed.
  *
- * <p>Test: {@code AcknowledgementsTest.anEntryIsCommittedAlthoughItsAcknowledgementWasLost}.
+ * <p>It can go when Ratis repeats an entry whose acknowledgement was lost, so that
+ * {@code AcknowledgementsTest.anEntryIsCommittedAlthoughItsAcknowledgementWasLost} passes without it.
  */
 final class RepeatingAppender extends GrpcLogAppender {
     private Timestamp entriesSent = Timestamp.currentTime();

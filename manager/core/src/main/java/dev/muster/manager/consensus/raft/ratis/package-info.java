@@ -1,6 +1,6 @@
 /**
- * The work-arounds for faults of Apache Ratis 3.3.0. Each class names its fault and its test. They rely on Ratis'
- * internals, so {@code RatisVersionTest} fails when the version changes.
+ * The work-arounds for faults of Apache Ratis 3.3.0. Each class names its fault, when it can go, and its test. They
+ * rely on Ratis' internals, so {@code RatisVersionTest} fails when the version changes.
  *
  * <ul>
  *   <li>Answers before the data is on the disk: {@link AcknowledgementLimit}, {@link PendingTruncations},
@@ -11,6 +11,7 @@
  *       {@link DeadLeaderCheck}, {@link FollowerRole}.
  *   <li>Stops that are silent, log false errors, hang, or end the process: {@link ClosedMemberCheck},
  *       {@link NotReadyFilter}, {@link RatisClose}, {@link RatisExit}.
+ *   <li>A member that keeps its first address: {@link PeerAddresses}.
  *   <li>A port that accepts IPv6 too: {@link EventLoops}.
  *   <li>Metrics that only a global registry gets: {@link RatisMeters}.
  * </ul>

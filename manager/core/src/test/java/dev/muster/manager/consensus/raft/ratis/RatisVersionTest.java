@@ -44,10 +44,10 @@ class RatisVersionTest {
 
     @ParameterizedTest
     @MethodSource("workArounds")
-    void eachWorkAroundNamesItsFaultAndTestsThatExist(Path source) throws IOException {
+    void eachWorkAroundNamesItsFaultWhenItCanGoAndTestsThatExist(Path source) throws IOException {
         var text = Files.readString(source);
-        assertThat(text).contains("<p>Fault of Ratis", "<p>Test: {@code ");
-        var paragraph = text.substring(text.indexOf("<p>Test: "));
+        assertThat(text).contains("<p>Fault of Ratis", "<p>It can go when ");
+        var paragraph = text.substring(text.indexOf("<p>It can go when "));
         var named = Pattern.compile("\\{@code (\\w+Test)(?:\\.(\\w+))?}")
                 .matcher(paragraph.substring(0, paragraph.indexOf("*/")))
                 .results()
