@@ -1,6 +1,7 @@
 package dev.muster.manager.consensus.peer;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.host.Sleep;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
@@ -10,7 +11,6 @@ import dev.muster.manager.state.proposal.ReadFailedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -161,8 +161,7 @@ public final class LeaderProposer implements Proposer {
                 nextCheck = waited + QUORUM_CHECK_INTERVAL.toNanos();
                 over = outage.get();
             }
-            LockSupport.parkNanos(this, PAUSE.toNanos());
-            return over.isEmpty();
+            return over.isEmpty() && Sleep.trySleep(PAUSE);
         }
     }
 

@@ -1,7 +1,8 @@
 package dev.muster.manager.consensus.raft.ratis;
 
+import dev.muster.host.Sleep;
 import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -41,11 +42,18 @@ public final class ClosedMemberCheck {
 
     /**
      * Waits up to ten seconds while Ratis is closing the member by itself. That takes three seconds, in which the
-     * server's close returns at once, although the member's files are still locked. Any thread.
+     * server's close returns at once, although the member's files are still locked. So an interrupt does not end
+     * the wait, and is kept for the caller. Any thread.
      */
     public void awaitClosed() {
+        boolean interrupted = false;
         for (int polls = 0; polls < 500 && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING; polls++) {
-            LockSupport.parkNanos(this, 20_000_000);
+            if (!Sleep.trySleep(Duration.ofMillis(20))) {
+                interrupted |= Thread.interrupted();
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.consensus.raft.ratis;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Proxy;
@@ -10,7 +11,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeer;
@@ -139,7 +139,9 @@ public final class DeadLeaderCheck implements ServerInterceptor {
                 takeTurns(role, term, leader);
                 return;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            if (!Sleep.trySleep(PAUSE)) {
+                return;
+            }
         }
     }
 
@@ -152,7 +154,9 @@ public final class DeadLeaderCheck implements ServerInterceptor {
         granted.set(false);
         // In each turn, because a message that was still waiting here brings the dead leader back.
         for (int turn = 0; turn < TURNS && role.forgetLeader(term); turn++) {
-            LockSupport.parkNanos((turn == 0 ? PAUSE : TURN).toNanos());
+            if (!Sleep.trySleep(turn == 0 ? PAUSE : TURN)) {
+                return;
+            }
             if (order.get(turn % order.size()).equals(role.division().getId()) && !granted.getAndSet(false)) {
                 role.stand(term);
             }

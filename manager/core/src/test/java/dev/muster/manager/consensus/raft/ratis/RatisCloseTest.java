@@ -3,11 +3,11 @@ package dev.muster.manager.consensus.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,7 +46,7 @@ class RatisCloseTest {
 
         RatisClose.close(
                 () -> {
-                    LockSupport.parkNanos(100_000_000);
+                    Sleep.sleep(Duration.ofMillis(100));
                     closed.set(true);
                 },
                 "n1.log",
