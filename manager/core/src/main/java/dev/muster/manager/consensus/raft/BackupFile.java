@@ -117,29 +117,26 @@ public final class BackupFile {
             var headerBytes = SnapshotFile.readRecord(in);
             var header = BackupHeader.parseFrom(headerBytes);
             if (header.getFormat() != FORMAT) {
-                throw new UnreadableLogException("backup " + file + " has format " + header.getFormat()
-                        + ", this manager reads " + FORMAT + ": run a newer version");
+                throw new SnapshotFile.InvalidFileException(header.getFormat(), FORMAT);
             }
             var sealer = Sealer.of(FILE_KEY, fileKey(header, unlockKey, random), random);
             var sealedKeys = SnapshotFile.readRecord(in);
             var keys = KeyRingContents.parseFrom(sealer.open(Sealed.parseFrom(sealedKeys), headerBytes));
             long before = LINE.length + SnapshotFile.recordBytes(headerBytes) + SnapshotFile.recordBytes(sealedKeys);
-            var loaded = SnapshotFile.read(
-                    buffered, Files.size(file) - before, "backup " + file, sealer, new ClusterStateLoader());
+            var loaded = SnapshotFile.read(buffered, Files.size(file) - before, sealer, new ClusterStateLoader());
             return new Contents(
                     header,
                     loaded.state(),
                     keys.getKeysList(),
                     keys.getActive(),
                     header.hasSealedKey() ? unlockKey : Optional.empty());
+        } catch (SnapshotFile.InvalidFileException e) {
+            throw e.named("backup " + file);
         } catch (EOFException e) {
             throw new RaftException("backup " + file + " is damaged: it is truncated", e);
         } catch (InvalidProtocolBufferException e) {
             throw new RaftException("backup " + file + " is damaged: its header cannot be read", e);
         } catch (RaftException | UnreadableLogException e) {
-            if (String.valueOf(e.getMessage()).startsWith("backup ")) {
-                throw e;
-            }
             throw new RaftException("backup " + file + " cannot be restored: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new RaftException("cannot read backup " + file + ": " + e, e);

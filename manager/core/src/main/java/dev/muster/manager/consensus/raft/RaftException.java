@@ -1,5 +1,7 @@
 package dev.muster.manager.consensus.raft;
 
+import org.jspecify.annotations.Nullable;
+
 /** The log, its snapshots, its keys or its transport failed. Says what, where, and what to do. */
 public final class RaftException extends RuntimeException {
     private final boolean temporary;
@@ -9,7 +11,7 @@ public final class RaftException extends RuntimeException {
         this.temporary = false;
     }
 
-    public RaftException(String message, Throwable cause) {
+    public RaftException(String message, @Nullable Throwable cause) {
         super(message, cause);
         this.temporary = cause instanceof RaftException inner && inner.temporary;
     }

@@ -34,6 +34,7 @@ import java.security.MessageDigest;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot on disk: a header that says which state it is, the state's objects in sealed blocks, and a sealed trailer
@@ -56,6 +57,26 @@ final class SnapshotFile {
 
     /** A state and its position in the log. */
     record Loaded(ClusterState state, long term, long index) {}
+
+    /** What is wrong with a file. The message is the rest of a sentence that begins with the file's name. */
+    static final class InvalidFileException extends IOException {
+        private final boolean otherFormat;
+
+        InvalidFileException(String damage, @Nullable Throwable cause) {
+            super(" is damaged: " + damage, cause);
+            this.otherFormat = false;
+        }
+
+        InvalidFileException(int format, int known) {
+            super(" has format " + format + ", this manager reads " + known + ": run a newer version");
+            this.otherFormat = true;
+        }
+
+        RuntimeException named(String name) {
+            var message = name + getMessage();
+            return otherFormat ? new UnreadableLogException(message) : new RaftException(message, getCause());
+        }
+    }
 
     /** The approximate size of a state's file, rounded up: blocks, seals and lengths add a thousandth. */
     static long bytes(ClusterState state) {
@@ -119,7 +140,9 @@ final class SnapshotFile {
      */
     static Loaded read(Path file, Sealer sealer, ClusterState known) throws IOException {
         try (var in = new BufferedInputStream(Files.newInputStream(file), STREAM_BUFFER)) {
-            return read(in, Files.size(file), "snapshot " + file, sealer, new ClusterStateLoader(known));
+            return read(in, Files.size(file), sealer, new ClusterStateLoader(known));
+        } catch (InvalidFileException e) {
+            throw e.named("snapshot " + file);
         }
     }
 
@@ -127,11 +150,9 @@ final class SnapshotFile {
      * Reads a snapshot from a stream's current position to its end.
      *
      * @param size the bytes left in the stream
-     * @param name for errors
      * @param loader an unused loader
      */
-    static Loaded read(InputStream from, long size, String name, Sealer sealer, ClusterStateLoader loader)
-            throws IOException {
+    static Loaded read(InputStream from, long size, Sealer sealer, ClusterStateLoader loader) throws IOException {
         var digest = Digests.sha256();
         try {
             var in = new DataInputStream(new DigestInputStream(from, digest));
@@ -139,8 +160,7 @@ final class SnapshotFile {
             long position = recordBytes(headerBytes);
             var header = SnapshotHeader.parseFrom(headerBytes);
             if (header.getFormat() != FORMAT) {
-                throw new UnreadableLogException(name + " has format " + header.getFormat() + ", this manager reads "
-                        + FORMAT + ": run a newer version");
+                throw new InvalidFileException(header.getFormat(), FORMAT);
             }
             long objects = 0;
             byte[] digestBefore = digest(digest);
@@ -160,13 +180,13 @@ final class SnapshotFile {
                     sealer.open(Sealed.parseFrom(record), place(headerBytes, TRAILER_NUMBER)));
             if (trailer.getObjects() != objects
                     || !MessageDigest.isEqual(trailer.getSha256().toByteArray(), digestBefore)) {
-                throw new RaftException(name + " is damaged: its digest does not match its content");
+                throw new InvalidFileException("its digest does not match its content", null);
             }
             return new Loaded(loader.load(header.getVersionCounter()), header.getTerm(), header.getIndex());
         } catch (InvalidProtocolBufferException e) {
-            throw new RaftException(name + " is damaged: a record of it cannot be read", e);
+            throw new InvalidFileException("a record of it cannot be read", e);
         } catch (EOFException e) {
-            throw new RaftException(name + " is damaged: it is truncated", e);
+            throw new InvalidFileException("it is truncated", e);
         }
     }
 
