@@ -94,17 +94,17 @@ public final class DiskHandover {
         return group.members().stream()
                 .filter(member -> !member.id().equals(group.self()) && member.reachable())
                 .sorted(Comparator.comparing(RaftGroup.Member::silence))
-                .filter(member -> state.node(member.nodeId())
-                        .map(node -> node.getManagerStatus().getAddress())
-                        .filter(address -> !address.isEmpty())
-                        .map(address -> hasFreeSpace(member.nodeId(), address))
-                        .orElse(false))
+                .filter(member -> hasFreeSpace(state, member.nodeId()))
                 .findFirst();
     }
 
-    private boolean hasFreeSpace(String nodeId, String address) {
+    private boolean hasFreeSpace(ClusterState state, String nodeId) {
+        var address = state.node(nodeId)
+                .map(node -> node.getManagerStatus().getAddress())
+                .orElse("");
         try {
-            return EpochCall.ask(address, tls.client(nodeId), loops).getPlentyOfRoom();
+            return !address.isEmpty()
+                    && EpochCall.ask(address, tls.client(nodeId), loops).getPlentyOfRoom();
         } catch (StatusRuntimeException e) {
             return false;
         }

@@ -29,9 +29,8 @@ public final class ManagerProbe {
     /** Why the node does not answer at the address, as a manager of this cluster; empty if it does. */
     Optional<String> problem(String nodeId, String address) {
         try {
-            return Optional.of(identify(address, Optional.empty()))
-                    .filter(other -> !other.equals(nodeId))
-                    .map(other -> address + " is node " + other);
+            var found = identify(address, Optional.empty());
+            return found.equals(nodeId) ? Optional.empty() : Optional.of(address + " is node " + found);
         } catch (IOException e) {
             return Optional.of(address + " does not respond: " + e.getMessage());
         } catch (IllegalArgumentException e) {

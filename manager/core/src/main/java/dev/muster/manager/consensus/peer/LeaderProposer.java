@@ -106,9 +106,10 @@ public final class LeaderProposer implements Proposer {
             if (!open()) {
                 return result;
             }
-            return lost.<ProposalResult>map(ProposalResult.Unknown::new)
-                    .or(() -> outage.map(ProposalResult.Refused::new))
-                    .orElse(result);
+            if (lost.isPresent()) {
+                return new ProposalResult.Unknown(lost.get());
+            }
+            return outage.isPresent() ? new ProposalResult.Refused(outage.get()) : result;
         }
 
         /** Marks a lost outcome as unknown for good. */

@@ -72,7 +72,7 @@ final class Sealer {
             throw new RaftException("its key has " + key.length + " bytes, not " + KEY_BYTES);
         }
         var named = new NamedKey(id, ByteString.copyFrom(key));
-        return new Sealer(() -> named, wanted -> Optional.of(named).filter(_ -> wanted.equals(id)), random);
+        return new Sealer(() -> named, wanted -> wanted.equals(id) ? Optional.of(named) : Optional.empty(), random);
     }
 
     /**

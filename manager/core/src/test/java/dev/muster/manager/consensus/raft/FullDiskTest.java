@@ -112,7 +112,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aSnapshotThatHasNoRoomIsNotBegunAndTakenWhenThereIsSome() throws Exception {
+    void aSnapshotThatHasNoRoomIsNotStartedAndTakenWhenThereIsSome() throws Exception {
         managers = new TestManagers(directory, 60);
         var disk = mount("n1", 160);
         var manager = managers.startLeading("n1");

@@ -17,6 +17,7 @@ import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives Ratis' metrics, and keeps only the duration of log syncs. Ratis finds this class through
@@ -60,10 +61,7 @@ public final class RatisMeters extends MetricRegistries {
     private RatisMetricRegistry registry(MetricRegistryInfo info) {
         // MEMBER@GROUP
         var member = info.getPrefix().replaceFirst("@.*", "");
-        return new Registry(
-                info,
-                Optional.ofNullable(members.get(member))
-                        .filter(_ -> info.getMetricsComponentName().equals(LOG)));
+        return new Registry(info, info.getMetricsComponentName().equals(LOG) ? members.get(member) : null);
     }
 
     @Override
@@ -111,11 +109,12 @@ public final class RatisMeters extends MetricRegistries {
         return new UnsupportedOperationException("Raft's metrics are reported with the daemon's other metrics");
     }
 
-    /** @param meters the registry of the member that owns the log; empty if these metrics are not needed */
-    private record Registry(MetricRegistryInfo info, Optional<MeterRegistry> meters) implements RatisMetricRegistry {
+    /** @param meters the registry of the member that owns the log; null if these metrics are not needed */
+    private record Registry(
+            MetricRegistryInfo info, @Nullable MeterRegistry meters) implements RatisMetricRegistry {
         @Override
         public Timekeeper timer(String name) {
-            return meters.filter(_ -> name.equals(SYNC)).map(Registry::syncs).orElse(IDLE);
+            return meters != null && name.equals(SYNC) ? syncs(meters) : IDLE;
         }
 
         private static Timekeeper syncs(MeterRegistry meters) {
