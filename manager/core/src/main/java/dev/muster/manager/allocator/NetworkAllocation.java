@@ -68,11 +68,11 @@ final class NetworkAllocation {
         for (var network : state.networks().values()) {
             vnis.add(network.getVni());
             Ipv6Subnet.parse(network.getSubnet6()).ifPresent(subnets6::add);
-            network.getIpam().getConfigsList().stream()
-                    .filter(_ -> network.getVni() != 0)
-                    .map(config -> Subnet.parse(config.getSubnet()))
-                    .flatMap(Optional::stream)
-                    .forEach(subnets::take);
+            if (network.getVni() != 0) {
+                network.getIpam()
+                        .getConfigsList()
+                        .forEach(config -> Subnet.parse(config.getSubnet()).ifPresent(subnets::take));
+            }
         }
         subnets.avoid(subnet -> HostNetworks.address(state, subnet));
         // A VPN may route most of a pool, which must not cost the hosts' own networks their protection.
@@ -253,13 +253,15 @@ final class NetworkAllocation {
 
     /** If no network was allocated, nothing is stored: a moved cursor is a change, and would start another pass. */
     private void storeCursors() {
-        state.cluster().filter(_ -> allocated).ifPresent(cluster -> {
-            var moved = cluster.toBuilder().setVniCursor(vniCursor);
-            subnets.cursor().map(Subnet::toString).ifPresent(moved::setSubnetCursor);
-            if (!moved.build().equals(cluster)) {
-                changeSets.add(
-                        new ChangeSetBuilder(now, origin).update(moved.build()).build());
-            }
-        });
+        if (!allocated || state.cluster().isEmpty()) {
+            return;
+        }
+        var cluster = state.cluster().get();
+        var moved = cluster.toBuilder().setVniCursor(vniCursor);
+        subnets.cursor().map(Subnet::toString).ifPresent(moved::setSubnetCursor);
+        if (!moved.build().equals(cluster)) {
+            changeSets.add(
+                    new ChangeSetBuilder(now, origin).update(moved.build()).build());
+        }
     }
 }

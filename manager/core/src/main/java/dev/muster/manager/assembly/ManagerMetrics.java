@@ -48,7 +48,7 @@ public record ManagerMetrics(
         addRaft(to);
         addState(state, to);
         boolean leader = terms.current().isPresent();
-        SwarmMetrics.add(Optional.of(state).filter(_ -> leader), to);
+        SwarmMetrics.add(leader ? Optional.of(state) : Optional.empty(), to);
         if (leader) {
             ClusterMetrics.add(state, to);
             StorageMetrics.add(state, clock.instant(), to);

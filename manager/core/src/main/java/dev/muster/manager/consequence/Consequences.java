@@ -118,10 +118,12 @@ public final class Consequences {
         }
         long all = Replicas.of(change.before().getSpec());
         long left = Replicas.of(change.after().getSpec());
+        if (left <= 0 || left > all / 2) {
+            return Optional.empty();
+        }
         var text = change.name() + " keeps only " + left + " of its " + all + " members, which is no majority."
                 + " A database that needs one stops working, unless you first remove the others from its members";
-        return Optional.of(change.loss(Consequence.Type.TASKS, change.name(), text))
-                .filter(_ -> left > 0 && left <= all / 2);
+        return Optional.of(change.loss(Consequence.Type.TASKS, change.name(), text));
     }
 
     /** Only for a change that makes it worse. */
@@ -169,7 +171,6 @@ public final class Consequences {
     }
 
     private static Optional<String> counted(long tasks, String verb) {
-        return Optional.of(Words.count(tasks, "task " + verb + "s", "tasks " + verb))
-                .filter(_ -> tasks > 0);
+        return tasks > 0 ? Optional.of(Words.count(tasks, "task " + verb + "s", "tasks " + verb)) : Optional.empty();
     }
 }

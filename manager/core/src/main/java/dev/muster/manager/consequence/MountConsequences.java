@@ -65,9 +65,7 @@ final class MountConsequences {
 
     private Optional<Consequence> updated(ServiceChange change, Mounted old, List<Mounted> all) {
         var now = all.stream().filter(old::isReplacedBy).findFirst();
-        if (now.filter(old::isRedefinedBy)
-                .filter(other -> !undoesFailedUpdate(change, other))
-                .isPresent()) {
+        if (now.isPresent() && old.isRedefinedBy(now.get()) && !undoesFailedUpdate(change, now.get())) {
             return Optional.of(
                     change.loss(
                             Consequence.Type.LESS_PROTECTED,
@@ -76,18 +74,21 @@ final class MountConsequences {
                                     + ", so it cannot start on a node that has the volume with the earlier ones. Give it a new name"));
         }
         if (now.isPresent() && now.get().data().equals(old.data())) {
+            if (!HomeVolumes.staysWhereItIs(old.mount()) || !mayStartEmpty(now.get())) {
+                return Optional.empty();
+            }
             var text = change.name() + " may start on another node, where " + old.name() + " is empty";
-            return Optional.of(change.loss(Consequence.Type.LESS_PROTECTED, old.name(), text))
-                    .filter(_ -> HomeVolumes.staysWhereItIs(old.mount()) && mayStartEmpty(now.get()));
+            return Optional.of(change.loss(Consequence.Type.LESS_PROTECTED, old.name(), text));
         }
         if (old.mount().getReadOnly()) {
             var text = change.name() + " no longer reads " + old.data() + " at "
                     + old.mount().getTarget();
-            return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
-                    .filter(_ -> old.isVolume());
+            return old.isVolume()
+                    ? Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
+                    : Optional.empty();
         }
-        return Optional.of(otherData(change, old, now))
-                .filter(_ -> old.isVolume() || old.holdsData() || now.isPresent());
+        boolean matters = old.isVolume() || old.holdsData() || now.isPresent();
+        return matters ? Optional.of(otherData(change, old, now)) : Optional.empty();
     }
 
     private static boolean undoesFailedUpdate(ServiceChange change, Mounted now) {

@@ -94,9 +94,11 @@ final class PortConsequences {
                     owner.map(name -> new Outcome(Consequence.Type.PORT_CHANGES, false, "taken over by " + name))
                             .orElse(new Outcome(Consequence.Type.PORT_CLOSES, true, "no longer published")));
         }
+        if (old.equals(now)) {
+            return Optional.empty();
+        }
         var text = "published on " + Words.list(List.copyOf(now)) + " instead of " + Words.list(List.copyOf(old));
-        return Optional.of(new Outcome(Consequence.Type.PORT_CHANGES, true, text))
-                .filter(_ -> !old.equals(now));
+        return Optional.of(new Outcome(Consequence.Type.PORT_CHANGES, true, text));
     }
 
     private static void add(List<Range> ranges, Port port, Outcome outcome) {

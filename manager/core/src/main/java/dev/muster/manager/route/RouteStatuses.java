@@ -103,9 +103,9 @@ public final class RouteStatuses {
         }
         RouteSecrets.usersProblem(route, state::secretNamed)
                 .ifPresent(problem -> fail(status, Explained.of(Code.ROUTE_SECRET, route.getUsersSecret(), problem)));
-        state.service(route.getServiceId())
-                .filter(_ -> route.getRedirect().isEmpty())
-                .ifPresent(service -> addTasks(status, service));
+        if (route.getRedirect().isEmpty()) {
+            state.service(route.getServiceId()).ifPresent(service -> addTasks(status, service));
+        }
         if (isIdle(route)
                 && ofHost.stream()
                         .noneMatch(other -> other.inForce()

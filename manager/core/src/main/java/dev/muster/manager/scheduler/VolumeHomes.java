@@ -310,17 +310,17 @@ final class VolumeHomes {
                 + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ")
                 + FilterDetails.name(home)
-                + obstacle.map(which -> ", " + which).orElse("")
-                + (obstacle.isPresent()
-                                && home.getStatus().getState() == NodeState.NODE_READY
-                                && !here.isEmpty()
-                                && !exclusive.isEmpty()
-                        ? "; to move the data too: muster volume move " + here.getFirst()
-                        : "")
-                + HomeVolumes.startEmptyAdvice(state, here)
-                        .filter(_ -> !ReplicaIdentity.has(group.revision().getTask()))
-                        .map(advice -> "; " + advice)
-                        .orElse("");
+                + obstacle.map(which -> ", " + which).orElse("");
+        if (obstacle.isPresent()
+                && home.getStatus().getState() == NodeState.NODE_READY
+                && !here.isEmpty()
+                && !exclusive.isEmpty()) {
+            text += "; to move the data too: muster volume move " + here.getFirst();
+        }
+        var advice = HomeVolumes.startEmptyAdvice(state, here);
+        if (advice.isPresent() && !ReplicaIdentity.has(group.revision().getTask())) {
+            text += "; " + advice.get();
+        }
         return Explained.of(Code.VOLUME_ELSEWHERE, here, text);
     }
 

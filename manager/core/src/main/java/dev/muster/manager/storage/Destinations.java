@@ -152,8 +152,10 @@ public final class Destinations {
     /** Why the services of the group could not run on the node with these volumes. */
     public Optional<String> obstacle(VolumeGroup group, Collection<String> arriving, Node node) {
         var host = NodeName.of(state, node.getId());
-        var unusable = Operations.obstacle(state, node.getId())
-                .or(() -> FailingNodes.obstacle(state, node.getId(), arriving).filter(_ -> !forCopies));
+        var unusable = Operations.obstacle(state, node.getId());
+        if (unusable.isEmpty() && !forCopies) {
+            unusable = FailingNodes.obstacle(state, node.getId(), arriving);
+        }
         if (unusable.isPresent()) {
             return unusable;
         }
@@ -178,13 +180,15 @@ public final class Destinations {
                 return Optional.of(host + " may lack its disk, since volume " + missing.get() + " is missing there");
             }
         }
-        return unfit(group, node)
-                .or(() -> Stream.concat(
-                                arriving.stream().filter(name -> hasOwn(name, node.getId())),
-                                group.names().stream()
-                                        .filter(name -> !arriving.isEmpty() && wouldStartOnOther(name, node.getId())))
-                        .findFirst()
-                        .map(name -> inTheWay(name, node.getId())));
+        var unfit = unfit(group, node);
+        if (unfit.isPresent() || arriving.isEmpty()) {
+            return unfit;
+        }
+        return Stream.concat(
+                        arriving.stream().filter(name -> hasOwn(name, node.getId())),
+                        group.names().stream().filter(name -> wouldStartOnOther(name, node.getId())))
+                .findFirst()
+                .map(name -> inTheWay(name, node.getId()));
     }
 
     private String inTheWay(String name, String nodeId) {

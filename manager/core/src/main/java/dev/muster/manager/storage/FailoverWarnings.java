@@ -124,11 +124,10 @@ public final class FailoverWarnings {
         if (source.isEmpty()) {
             return Optional.of("it cannot fail over, because " + anonymous(List.of(mount.getTarget())));
         }
+        if (mount.getVolume().getDriver().getOptionsOrDefault("type", "").equals("tmpfs")) {
+            return Optional.empty();
+        }
         return Optional.of("after a failover, the old host may still deliver writes that it has cached for volume "
-                        + source + ". Only the storage can refuse them")
-                .filter(_ -> !mount.getVolume()
-                        .getDriver()
-                        .getOptionsOrDefault("type", "")
-                        .equals("tmpfs"));
+                + source + ". Only the storage can refuse them");
     }
 }

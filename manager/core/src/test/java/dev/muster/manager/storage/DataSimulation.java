@@ -224,7 +224,7 @@ final class DataSimulation {
     }
 
     private void delete() {
-        var home = shop.database().filter(_ -> shop.isQuiet()).flatMap(task -> disks.host(task.getNodeId()));
+        var home = shop.quietDatabase().flatMap(task -> disks.host(task.getNodeId()));
         // Tasks rightly wait for a host that is down and has a volume of that name too.
         if (home.isEmpty()
                 || disks.hosts.stream()
@@ -303,7 +303,7 @@ final class DataSimulation {
     }
 
     private void changePolicy() {
-        var task = shop.database().filter(_ -> shop.isQuiet()).map(Task::getId);
+        var task = shop.quietDatabase().map(Task::getId);
         boolean owed = disks.record().hasBackupFailure();
         shop.policy = pick(List.of(
                 Map.of(VolumeLabels.BACKUP.key(), "@yearly", VolumeLabels.STANDBY.key(), "10s"),
@@ -340,7 +340,7 @@ final class DataSimulation {
     }
 
     private void awaitDaemon() {
-        shop.database().filter(_ -> shop.isQuiet()).ifPresent(task -> {
+        shop.quietDatabase().ifPresent(task -> {
             var host = disks.host(task.getNodeId()).orElseThrow();
             host.disconnect();
             pass(30);

@@ -85,12 +85,12 @@ final class SimulatedShop {
     }
 
     /** Whether nothing is under way that would end the database's task. */
-    boolean isQuiet() {
-        var service = simulation.service(databaseName());
-        return Operations.active(simulation.state()).stream().noneMatch(StorageOperations::switches)
-                && database()
-                        .filter(task -> !Dirtiness.dirty(simulation.state(), service, task)
-                                && task.getSuccessor().isEmpty())
-                        .isPresent();
+    Optional<Task> quietDatabase() {
+        if (Operations.active(simulation.state()).stream().anyMatch(StorageOperations::switches)) {
+            return Optional.empty();
+        }
+        return database()
+                .filter(task -> !Dirtiness.dirty(simulation.state(), simulation.service(databaseName()), task)
+                        && task.getSuccessor().isEmpty());
     }
 }

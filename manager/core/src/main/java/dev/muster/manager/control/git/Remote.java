@@ -54,12 +54,12 @@ public final class Remote {
         this.server = ssh.isPresent() ? "" : parts.group(1);
         this.scheme = ssh.isPresent() ? "ssh" : parts.group(2);
         this.branch = branch;
-        var login = credentials.filter(_ -> ssh.isEmpty());
-        var line = login.orElse("").replace("\uFEFF", "").strip();
+        boolean hasLogin = credentials.isPresent() && ssh.isEmpty();
+        var line = (hasLogin ? credentials.get() : "").replace("\uFEFF", "").strip();
         int colon = line.indexOf(':');
         this.user = colon > 0 ? line.substring(0, colon) : "git";
         this.password = line.substring(colon + 1);
-        if (login.isPresent() && (password.isEmpty() || line.length() > MAX_LENGTH || !line.matches("\\p{Print}+"))) {
+        if (hasLogin && (password.isEmpty() || line.length() > MAX_LENGTH || !line.matches("\\p{Print}+"))) {
             throw new GitFailure(
                     "the secret of --credentials must have one line in ASCII: USER:TOKEN, or only a token");
         }

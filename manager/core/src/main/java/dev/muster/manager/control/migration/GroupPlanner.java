@@ -292,8 +292,8 @@ final class GroupPlanner {
             return Optional.of("has ports on its host");
         }
         long tasks = service.getTasksList().stream().filter(TaskStates::active).count();
-        return Optional.of("has one task, and is not updated start-first")
-                .filter(_ -> tasks == 1 && spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST);
+        boolean stopsFirst = tasks == 1 && spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST;
+        return stopsFirst ? Optional.of("has one task, and is not updated start-first") : Optional.empty();
     }
 
     /** Routes need ports that a proxy of the swarm usually has. */

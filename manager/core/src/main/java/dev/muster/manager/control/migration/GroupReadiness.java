@@ -64,10 +64,11 @@ record GroupReadiness(ClusterState state, Migration migration, Instant now) {
         long ready = tasks.stream()
                 .filter(task -> failure.isPresent() ? isReady(task) : TaskStates.up(task) && TaskStates.active(task))
                 .count();
+        if (ready >= wanted) {
+            return Optional.empty();
+        }
         return Optional.of("service " + Names.of(service) + " has " + ready + " of " + wanted + " tasks ready in Muster"
-                        + failure.map(task -> " (" + task.getStatus().getErr() + ")")
-                                .orElse(""))
-                .filter(_ -> ready < wanted);
+                + failure.map(task -> " (" + task.getStatus().getErr() + ")").orElse(""));
     }
 
     private Stream<MigratedService> missing() {

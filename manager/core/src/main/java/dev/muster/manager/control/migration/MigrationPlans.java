@@ -59,10 +59,10 @@ public record MigrationPlans(
                 .collect(Collectors.toMap(host -> host, _ -> docker.apply(MigrationPlanner.inspection(swarm))));
         var response = new MigrationPlanner(clusters, dockers, request, random).plan().response().toBuilder();
         for (var group : response.getGroupsBuilderList()) {
-            // Other hosts may have more.
-            group.getVolumesBuilderList().stream()
-                    .filter(_ -> clusters.hosts().size() > 1)
-                    .forEach(GroupPlan.Volume.Builder::clearBytes);
+            if (clusters.hosts().size() > 1) {
+                // Other hosts may have more.
+                group.getVolumesBuilderList().forEach(GroupPlan.Volume.Builder::clearBytes);
+            }
             group.getImagesBuilderList().forEach(image -> image.setPullable(true));
         }
         swarm.getNodesList().stream()

@@ -38,7 +38,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                 : request.getGroupsList().stream()
                         .distinct()
                         .map(name -> Migrations.named(state, name)
-                                .filter(_ -> !name.equals(Migrations.FINISHED))
+                                .filter(group -> !group.getId().equals(Migrations.FINISHED))
                                 .orElseThrow(() -> ControlFailure.notFound("migrated group", name)))
                         .toList();
         var notes = new ArrayList<String>();

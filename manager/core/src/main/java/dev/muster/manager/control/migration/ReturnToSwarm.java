@@ -53,10 +53,12 @@ record ReturnToSwarm(ClusterState state, Migration migration) {
 
     /** The migration with the services that were removed here and deployed again. */
     Migration withRecreated() {
+        if (migration.getStep() != Migration.Step.MOVED) {
+            return migration;
+        }
         var group = migration.toBuilder();
         for (var migrated : group.getServicesBuilderList()) {
             state.serviceNamed(Names.of(migrated.getSpec()))
-                    .filter(_ -> migration.getStep() == Migration.Step.MOVED)
                     .ifPresent(service -> migrated.setServiceId(service.getId()));
         }
         return group.build();

@@ -94,11 +94,12 @@ record SettingsCheck(ClusterState state, ServiceSpec spec, RunningContainer runn
 
     /** Muster's soft limit, if the container has a higher one that nobody has asked for. */
     Optional<Long> lowerOpenFilesLimit() {
+        if (named(running.container().getUlimitsList(), OPEN_FILES).isPresent()) {
+            return Optional.empty();
+        }
         return own(OPEN_FILES)
                 .map(Ulimit::getSoft)
-                .filter(limit -> limit >= 0 && limit < running.container().getOpenFilesLimit())
-                .filter(_ ->
-                        named(running.container().getUlimitsList(), OPEN_FILES).isEmpty());
+                .filter(limit -> limit >= 0 && limit < running.container().getOpenFilesLimit());
     }
 
     private Optional<Ulimit> own(String name) {

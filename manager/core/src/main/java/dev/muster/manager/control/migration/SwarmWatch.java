@@ -45,6 +45,9 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
                         earlier.stream(),
                         groups.stream().filter(one -> !writers(one).isEmpty()))
                 .toList();
+        if (all.size() == earlier.stream().count()) {
+            return Optional.empty();
+        }
         var services = new TreeMap<String, MigratedService>();
         var volumes = new TreeMap<String, MigratedVolume>();
         var hosts = new TreeMap<String, MigrationHost>();
@@ -54,16 +57,15 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
             group.getHostsList().forEach(one -> hosts.put(one.getNodeId(), one));
         }
         return Optional.of(earlier.orElse(Migration.getDefaultInstance()).toBuilder()
-                        .setId(Migrations.FINISHED)
-                        .setStep(Migration.Step.MOVED)
-                        .clearServices()
-                        .addAllServices(services.values())
-                        .clearVolumes()
-                        .addAllVolumes(volumes.values())
-                        .clearHosts()
-                        .addAllHosts(hosts.values())
-                        .build())
-                .filter(_ -> all.size() > earlier.stream().count());
+                .setId(Migrations.FINISHED)
+                .setStep(Migration.Step.MOVED)
+                .clearServices()
+                .addAllServices(services.values())
+                .clearVolumes()
+                .addAllVolumes(volumes.values())
+                .clearHosts()
+                .addAllHosts(hosts.values())
+                .build());
     }
 
     /** Kills them, because an orderly stop writes more. */

@@ -128,10 +128,11 @@ public final class Networks {
 
     /** Warnings about behaviour that the user may not expect. */
     public static List<String> warnings(ClusterState state, NetworkSpec spec) {
+        boolean overlay = NetworkDriver.OVERLAY.drives(spec);
         var overlaps = spec.getIpam().getConfigsList().stream()
                 .map(IpamConfig::getSubnet)
                 .flatMap(subnet -> HostNetworks.conflict(state, subnet)
-                        .or(() -> HostNetworks.overlap(state, subnet).filter(_ -> NetworkDriver.OVERLAY.drives(spec)))
+                        .or(() -> overlay ? HostNetworks.overlap(state, subnet) : Optional.empty())
                         .stream())
                 .map(conflict -> conflict + ": its containers cannot reach hosts in that subnet");
         return Stream.concat(

@@ -206,10 +206,11 @@ public final class Clusters {
     private static String urlSecret(
             ClusterState state, String name, String flag, int level, Function<Secret, Optional<String>> check) {
         ControlFailure.requireLevel(state, level, flag);
-        var secret = state.secretNamed(name)
-                .filter(_ -> !Names.isEarlierVersion(name))
-                .orElseThrow(() ->
-                        ControlFailure.invalid(flag + ": secret not found: specify a secret that contains the URL"));
+        var found = state.secretNamed(name);
+        if (found.isEmpty() || Names.isEarlierVersion(name)) {
+            throw ControlFailure.invalid(flag + ": secret not found: specify a secret that contains the URL");
+        }
+        var secret = found.get();
         check.apply(secret).ifPresent(problem -> {
             throw ControlFailure.invalid(flag + ": " + problem + " (secret " + Names.of(secret) + ")");
         });

@@ -103,8 +103,10 @@ record PayloadCalls<T extends Message>(
     }
 
     private Updated<T> updated(T written, long versionBefore, Map<String, String> services) {
-        var warning = UndoneChanges.ofObject(transactions.afterwards(), new Payload(written).annotations())
-                .filter(_ -> StoredObjects.meta(written).getVersion() != versionBefore);
+        if (StoredObjects.meta(written).getVersion() == versionBefore) {
+            return new Updated<>(written, services, List.of());
+        }
+        var warning = UndoneChanges.ofObject(transactions.afterwards(), new Payload(written).annotations());
         return new Updated<>(written, services, warning.stream().toList());
     }
 

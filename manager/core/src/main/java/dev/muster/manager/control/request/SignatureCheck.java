@@ -79,9 +79,10 @@ final class SignatureCheck {
             var running =
                     state.service(service.getId()).map(SignatureCheck::running).orElse(List.of());
             for (var image : TrustedImages.of(service.getSpec())) {
-                TrustedImages.ruleFor(state, image)
-                        .filter(_ -> !running.contains(image))
-                        .ifPresent(rule -> require(state, service.getSpec(), image, rule));
+                if (!running.contains(image)) {
+                    TrustedImages.ruleFor(state, image)
+                            .ifPresent(rule -> require(state, service.getSpec(), image, rule));
+                }
             }
         }
         if (!open.isEmpty()) {

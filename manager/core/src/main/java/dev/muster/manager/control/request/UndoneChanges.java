@@ -43,11 +43,15 @@ public final class UndoneChanges {
     /** A restart is not undone, nor is a return to what the commit has. */
     private static Optional<String> ofSpec(ClusterState state, ServiceSpec before, ServiceSpec after) {
         var stack = stack(after.getAnnotations());
-        return FollowedStacks.named(state, stack)
+        var deployed = FollowedStacks.named(state, stack)
                 .map(followed -> followed.getDeployed().getSpecHashesOrDefault(Names.of(after), ""))
-                .filter(deployed -> !deployed.isEmpty() && !SpecHashes.matches(state, stack, after, deployed))
-                .filter(_ -> !SpecHashes.of(state, stack, after).equals(SpecHashes.of(state, stack, before)))
-                .flatMap(_ -> ofStack(state, stack));
+                .orElse("");
+        if (deployed.isEmpty()
+                || SpecHashes.matches(state, stack, after, deployed)
+                || SpecHashes.of(state, stack, after).equals(SpecHashes.of(state, stack, before))) {
+            return Optional.empty();
+        }
+        return ofStack(state, stack);
     }
 
     /** An automatic rollback restores the whole spec from before the update. */

@@ -118,13 +118,13 @@ public final class RouteAdmission {
     }
 
     private static void requireBeside(Route route, Route other, boolean mustAgree) {
-        RouteConflicts.taken(route, other)
-                .or(() -> RouteConflicts.otherTls(route, other)
-                        .or(() -> RouteConflicts.otherOptions(route, other))
-                        .filter(_ -> mustAgree))
-                .ifPresent(conflict -> {
-                    throw ControlFailure.invalid(RouteConflicts.owner(route) + ": " + conflict);
-                });
+        var conflict = RouteConflicts.taken(route, other);
+        if (conflict.isEmpty() && mustAgree) {
+            conflict = RouteConflicts.otherTls(route, other).or(() -> RouteConflicts.otherOptions(route, other));
+        }
+        if (conflict.isPresent()) {
+            throw ControlFailure.invalid(RouteConflicts.owner(route) + ": " + conflict.get());
+        }
     }
 
     private void requireSecrets(Route route) {

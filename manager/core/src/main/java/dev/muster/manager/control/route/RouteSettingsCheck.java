@@ -45,10 +45,10 @@ public final class RouteSettingsCheck {
             var dashboard = Optional.of(wanted.getDashboard())
                     .filter(name -> !name.isEmpty())
                     .map(RouteSpec::dashboard);
-            dashboard
-                    .filter(_ -> !wanted.getDashboard()
-                            .equals(RouteNodes.settings(state).getDashboard()))
-                    .ifPresent(route -> checkDashboard(state, route, now));
+            if (dashboard.isPresent()
+                    && !wanted.getDashboard().equals(RouteNodes.settings(state).getDashboard())) {
+                checkDashboard(state, dashboard.get(), now);
+            }
             checkPorts(
                     state,
                     RouteNodes.withDefaults(wanted),

@@ -70,9 +70,8 @@ public record EarlierContent(ClusterState state, ServiceSpec target) {
         }
         var steps =
                 service().stream().flatMap(one -> HookImages.of(one.getSpec())).toList();
-        Stream.concat(
-                        Stream.of(image(target)).filter(_ -> changesImage() && !isReplacedBuild()),
-                        HookImages.of(target).filter(image -> !steps.contains(image)))
+        var own = changesImage() && !isReplacedBuild() ? Stream.of(image(target)) : Stream.<String>empty();
+        Stream.concat(own, HookImages.of(target).filter(image -> !steps.contains(image)))
                 .filter(image -> ImageReference.find(image)
                         .filter(name -> name.digest().isEmpty() && !name.isId())
                         .isPresent())

@@ -106,18 +106,18 @@ public final class ImagePins {
                         .isPresent()) {
             return Pinned.quietly(spec);
         }
-        return local(spec)
-                .or(() -> forcedLookup(spec)
-                        .filter(_ -> !resolve)
-                        .map(note -> new Pinned(
-                                pin(ImageBuilds.withId(spec, Optional.empty()), registryAuth)
-                                        .spec(),
-                                Optional.of(note),
-                                false)))
-                .orElseGet(() -> resolve
-                        ? pin(ImageBuilds.withId(spec, Optional.empty()), registryAuth)
-                                .present()
-                        : Pinned.quietly(ImageBuilds.withId(spec, sameImage.flatMap(ImageBuilds::id))));
+        var local = local(spec);
+        if (local.isPresent()) {
+            return local.get();
+        }
+        var withoutId = ImageBuilds.withId(spec, Optional.empty());
+        if (resolve) {
+            return pin(withoutId, registryAuth).present();
+        }
+        var note = forcedLookup(spec);
+        return note.isPresent()
+                ? new Pinned(pin(withoutId, registryAuth).spec(), note, false)
+                : Pinned.quietly(ImageBuilds.withId(spec, sameImage.flatMap(ImageBuilds::id)));
     }
 
     /** The spec for an image that is shared, or has its name on this host from tag, load or import; else empty. */
@@ -130,13 +130,15 @@ public final class ImagePins {
                     Optional.of(found.note()),
                     false));
         }
+        var id = resolver.localId(image);
+        if (id.isEmpty() || signed.rule(image).isPresent()) {
+            return Optional.empty();
+        }
         var note = "image " + image + " was tagged, loaded or imported on this manager, so no registry was"
                 + " queried. Each node uses its own image of that name, if it has one. `muster image share " + image
                 + "` gives all nodes this one; `muster pull " + image
                 + "` returns to the registry's image.";
-        return resolver.localId(image)
-                .filter(_ -> signed.rule(image).isEmpty())
-                .map(id -> new Pinned(ImageBuilds.withId(spec, Optional.of(id)), Optional.of(note), false));
+        return Optional.of(new Pinned(ImageBuilds.withId(spec, id), Optional.of(note), false));
     }
 
     private static String image(ServiceSpec spec) {

@@ -48,17 +48,17 @@ final class Jobs {
 
     /** The job as clients see it. Docker's client would wait for the next run, but returns if an update is complete. */
     static Service shown(Service service) {
-        return JobRuns.next(service)
-                .filter(_ -> !service.hasUpdateStatus())
-                .map(next -> service.toBuilder()
-                        .setUpdateStatus(UpdateStatus.newBuilder()
-                                .setState(UpdateStatus.State.COMPLETED)
-                                .setStartedAt(
-                                        service.getJobStatus().getSchedule().getPlannedAt())
-                                .setCompletedAt(
-                                        service.getJobStatus().getSchedule().getPlannedAt())
-                                .setMessage("next run at " + next))
-                        .build())
-                .orElse(service);
+        var next = JobRuns.next(service);
+        if (next.isEmpty() || service.hasUpdateStatus()) {
+            return service;
+        }
+        var plannedAt = service.getJobStatus().getSchedule().getPlannedAt();
+        return service.toBuilder()
+                .setUpdateStatus(UpdateStatus.newBuilder()
+                        .setState(UpdateStatus.State.COMPLETED)
+                        .setStartedAt(plannedAt)
+                        .setCompletedAt(plannedAt)
+                        .setMessage("next run at " + next.get()))
+                .build();
     }
 }

@@ -120,8 +120,10 @@ public final class NewSharers {
     }
 
     private static List<String> overlapping(ServiceSpec spec) {
+        if (spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST) {
+            return List.of();
+        }
         return spec.getTask().getContainer().getMountsList().stream()
-                .filter(_ -> spec.getUpdate().getOrder() == UpdateConfig.Order.START_FIRST)
                 .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
                 .flatMap(mount -> volume(spec, mount).stream())
                 .filter(HomeVolumes.exclusive(spec, revision(spec), 1)::contains)

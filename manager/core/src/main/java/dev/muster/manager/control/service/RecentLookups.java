@@ -35,9 +35,8 @@ public final class RecentLookups {
             @Override
             public Resolution resolve(String image, String registryAuth) {
                 var key = List.of(image, registryAuth);
-                return recent(key)
-                        .filter(_ -> reuses)
-                        .orElseGet(() -> note(key, resolver.resolve(image, registryAuth)));
+                var recent = recent(key);
+                return reuses && recent.isPresent() ? recent.get() : note(key, resolver.resolve(image, registryAuth));
             }
 
             @Override

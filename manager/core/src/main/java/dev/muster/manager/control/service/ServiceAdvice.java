@@ -40,13 +40,18 @@ public final class ServiceAdvice {
         labels.putAll(spec.getAnnotations().getLabelsMap());
         var advice = new ArrayList<String>();
         if (labels.keySet().stream().noneMatch(RouteLabels::isKey)) {
-            traefik(labels).filter(_ -> !runs("traefik", state, beside)).ifPresent(advice::add);
-            nginxProxy(spec)
-                    .filter(_ -> !runs("nginx-proxy|docker-gen", state, beside))
-                    .ifPresent(advice::add);
+            var traefik = traefik(labels);
+            if (traefik.isPresent() && !runs("traefik", state, beside)) {
+                advice.add(traefik.get());
+            }
+            var nginx = nginxProxy(spec);
+            if (nginx.isPresent() && !runs("nginx-proxy|docker-gen", state, beside)) {
+                advice.add(nginx.get());
+            }
         }
-        if (!ScheduleOptions.TIMES.isIn(spec)) {
-            cronjob(labels).filter(_ -> !runs("swarm-cronjob", state, beside)).ifPresent(advice::add);
+        var cronjob = cronjob(labels);
+        if (cronjob.isPresent() && !ScheduleOptions.TIMES.isIn(spec) && !runs("swarm-cronjob", state, beside)) {
+            advice.add(cronjob.get());
         }
         if (CsiLabel.LABEL.of(spec).isPresent()
                 && spec.hasGlobal()
@@ -123,11 +128,13 @@ public final class ServiceAdvice {
                 .map(found -> found.group(1))
                 .findFirst();
         var enabled = labels.getOrDefault("traefik.enable", String.valueOf(host.isPresent()));
+        if (!enabled.equalsIgnoreCase("true")) {
+            return Optional.empty();
+        }
         return Optional.of("no service runs Traefik, and Muster does not read its labels. "
-                        + route(
-                                host.orElse(ANY_HOST),
-                                values(labels, ".port").findFirst().orElse("80")))
-                .filter(_ -> enabled.equalsIgnoreCase("true"));
+                + route(
+                        host.orElse(ANY_HOST),
+                        values(labels, ".port").findFirst().orElse("80")));
     }
 
     /** Those of Traefik's labels with this ending that are not for TCP or UDP. */
@@ -160,11 +167,13 @@ public final class ServiceAdvice {
 
     /** Its schedules may begin with a field for the seconds. */
     private static Optional<String> cronjob(Map<String, String> labels) {
-        return Optional.ofNullable(labels.get("swarm.cronjob.schedule"))
-                .filter(_ -> !"false".equals(labels.get("swarm.cronjob.enable")))
-                .map(times -> times.strip().replaceFirst("^\\S++\\s++(?=(\\S++\\s*+){5}$)", ""))
-                .map(times -> "no service runs swarm-cronjob, and Muster does not read its labels. To use Muster's"
-                        + " schedules, use the mode replicated-job without replicas: 0, and the service label "
-                        + ScheduleOptions.TIMES.key() + ": \"" + times + "\"");
+        var schedule = labels.get("swarm.cronjob.schedule");
+        if (schedule == null || "false".equals(labels.get("swarm.cronjob.enable"))) {
+            return Optional.empty();
+        }
+        var times = schedule.strip().replaceFirst("^\\S++\\s++(?=(\\S++\\s*+){5}$)", "");
+        return Optional.of("no service runs swarm-cronjob, and Muster does not read its labels. To use Muster's"
+                + " schedules, use the mode replicated-job without replicas: 0, and the service label "
+                + ScheduleOptions.TIMES.key() + ": \"" + times + "\"");
     }
 }

@@ -66,9 +66,9 @@ public final class ServiceHistory {
                     .setRevision(revision.getRevision())
                     .setCreatedAt(revision.getMeta().getCreatedAt())
                     .setCurrent(revision.getRevision() == service.getRevision());
-            Rejections.of(service, revision.getRevision())
-                    .filter(_ -> !version.getCurrent())
-                    .ifPresent(version::setRejected);
+            if (!version.getCurrent()) {
+                Rejections.of(service, revision.getRevision()).ifPresent(version::setRejected);
+            }
             if (revision.hasActor()) {
                 version.setActor(revision.getActor());
             }

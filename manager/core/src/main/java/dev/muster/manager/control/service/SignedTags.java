@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Looks up the tags of images that must be signed. Only a digest has a signature, so they never stay unpinned. */
 record SignedTags(ImageResolver resolver) {
     Optional<TrustRule> rule(String image) {
-        return resolver.trustRule(image).filter(_ -> !image.contains("@"));
+        return image.contains("@") ? Optional.empty() : resolver.trustRule(image);
     }
 
     /** Empty for other images. Throws {@link ControlFailure} if the registry gives no digest. */

@@ -98,11 +98,12 @@ public final class Tasks {
 
     /** The task with what is not stored with it in its error, where all clients show that. */
     private static Task shown(ClusterState state, Disruptions disruptions, Task task) {
-        var wait = task.getStatus().getState() == TaskState.TASK_READY
-                ? state.task(task.getReplaces())
-                        .filter(_ -> TaskStates.active(task))
-                        .flatMap(disruptions::holding)
-                : disruptions.holding(task);
+        var wait = Optional.<Disruptions.Wait>empty();
+        if (task.getStatus().getState() != TaskState.TASK_READY) {
+            wait = disruptions.holding(task);
+        } else if (TaskStates.active(task)) {
+            wait = state.task(task.getReplaces()).flatMap(disruptions::holding);
+        }
         if (wait.isPresent()) {
             return task.toBuilder()
                     .setStatus(wait.get().reason().into(task.getStatus().toBuilder()))
@@ -131,13 +132,15 @@ public final class Tasks {
         var written = transactions.write("RebalanceService", Service.class, (state, changes) -> {
             var service = Lookup.service(state, request.getId());
             boolean open = RebalanceRule.isOpen(service);
-            RebalanceRule.refusal(state, service).filter(_ -> !open).ifPresent(reason -> {
-                throw ControlFailure.precondition("service " + Names.of(service) + " cannot be rebalanced: " + reason
-                        + (Members.haveLocalVolumes(service)
-                                ? ". To move them with their data: muster service rebalance --move-volumes "
-                                        + Names.of(service)
-                                : ""));
-            });
+            var refusal = RebalanceRule.refusal(state, service);
+            if (refusal.isPresent() && !open) {
+                throw ControlFailure.precondition(
+                        "service " + Names.of(service) + " cannot be rebalanced: " + refusal.get()
+                                + (Members.haveLocalVolumes(service)
+                                        ? ". To move them with their data: muster service rebalance --move-volumes "
+                                                + Names.of(service)
+                                        : ""));
+            }
             var status = open ? service.getRebalance().toBuilder() : RebalanceRule.begin(changes.at());
             var next =
                     service.toBuilder().setRebalance(status.setAutomatic(false)).build();

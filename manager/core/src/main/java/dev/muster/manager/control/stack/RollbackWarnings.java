@@ -51,11 +51,13 @@ record RollbackWarnings(StackRollback rollback) {
                         specs().map(Names::of).filter(this::hasMigratedByHand))
                 .distinct()
                 .toList();
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.of("a migration may have changed data since deploy "
-                        + rollback.target().getNumber()
-                        + ": pre_start or a job had to run in " + Words.few(services)
-                        + ". A rollback does not undo that: the earlier version gets the data as it is now")
-                .filter(_ -> !services.isEmpty());
+                + rollback.target().getNumber()
+                + ": pre_start or a job had to run in " + Words.few(services)
+                + ". A rollback does not undo that: the earlier version gets the data as it is now");
     }
 
     private boolean hasMigratedByHand(String name) {
@@ -90,8 +92,8 @@ record RollbackWarnings(StackRollback rollback) {
                     stays + ". It has not completed: if it has failed, the other services start without it, and it"
                             + " stays a problem until a deploy corrects it or you remove it");
         }
-        return Optional.of(stays)
-                .filter(_ -> JobRuns.isScheduled(job.get())
-                        || rollback.part(name).stream().allMatch(rollback::hasChanged));
+        boolean differs =
+                JobRuns.isScheduled(job.get()) || rollback.part(name).stream().allMatch(rollback::hasChanged);
+        return differs ? Optional.of(stays) : Optional.empty();
     }
 }

@@ -78,9 +78,9 @@ public final class StackImages {
                     local.get(i).warning().ifPresent(warnings::add);
 
                 } else if (asked.contains(i)) {
-                    pins.forcedLookup(spec)
-                            .filter(_ -> request.getResolveImage() == ResolveImage.NEVER)
-                            .ifPresent(warnings::add);
+                    if (request.getResolveImage() == ResolveImage.NEVER) {
+                        pins.forcedLookup(spec).ifPresent(warnings::add);
+                    }
                     var pinned = answer(Objects.requireNonNull(answers.get(lookup(spec))));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
@@ -94,9 +94,10 @@ public final class StackImages {
                     services.set(i, withDeployedId(spec, deployed));
                 }
                 var decided = services.get(i);
-                var kept = deployed.filter(_ -> request.getResolveImage() == ResolveImage.CHANGED)
-                        .map(service -> HookImages.pinnedAs(decided, service.getSpec()));
-                services.set(i, pins.pinHooks(kept.orElse(decided), warnings::add));
+                if (deployed.isPresent() && request.getResolveImage() == ResolveImage.CHANGED) {
+                    decided = HookImages.pinnedAs(decided, deployed.get().getSpec());
+                }
+                services.set(i, pins.pinHooks(decided, warnings::add));
             }
         }
         return new Decided(services, List.copyOf(warnings));

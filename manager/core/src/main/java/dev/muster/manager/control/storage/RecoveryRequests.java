@@ -147,12 +147,15 @@ record RecoveryRequests(NewOperations begun) {
     /** The volumes of one task are backed up together, so their data belongs together. */
     private void warnOfUnrestored(RestoreVolumeRequest request, VolumeGroup group, List<Volume> restored) {
         for (var other : group.records(begun.state)) {
-            backup(request, other)
-                    .filter(_ -> !restored.contains(other))
-                    .ifPresent(backup -> begun.response.addWarnings("volume " + other.getName()
-                            + " is used by the same tasks. Unless you have done so, restore it too: muster volume restore "
-                            + (request.hasAt() ? "--at " + StorageOperations.time(backup.getAt()) + " " : "")
-                            + other.getName()));
+            var backup = backup(request, other);
+            if (backup.isPresent() && !restored.contains(other)) {
+                begun.response.addWarnings("volume " + other.getName()
+                        + " is used by the same tasks. Unless you have done so, restore it too: muster volume restore "
+                        + (request.hasAt()
+                                ? "--at " + StorageOperations.time(backup.get().getAt()) + " "
+                                : "")
+                        + other.getName());
+            }
         }
     }
 

@@ -43,6 +43,9 @@ final class AddressHealth {
                 (mark, text) -> Problems.of(Topic.ADDRESS, name, mark, since, "Floating address " + name, text)
                         .setWhy(why);
         if (status.getHoldersCount() == 0) {
+            if (lasts.compareTo(WITHOUT_HOLDER) < 0) {
+                return Optional.empty();
+            }
             var running = status.getStandbysList().stream()
                     .filter(node -> HostAnswers.of(state, node.getId()).isAlive())
                     .map(node -> " " + node.getHostname() + " is down, but its host is running, "
@@ -51,20 +54,20 @@ final class AddressHealth {
                                     : "and may hold it."))
                     .collect(Collectors.joining());
             return Optional.of(problem.apply(Mark.BAD, running.isEmpty() ? "is held by no node" : "has no known holder")
-                            .setWhy((why.isEmpty() ? "No candidate that is connected has taken it." : why) + running)
-                            .setFix(
-                                    running.isEmpty()
-                                            ? "Check the candidates' hosts. keepalived logs to their system log."
-                                            : "Start musterd on a candidate, or repair its link to the managers. It takes the address about 15 seconds later.")
-                            .build())
-                    .filter(_ -> lasts.compareTo(WITHOUT_HOLDER) >= 0);
+                    .setWhy((why.isEmpty() ? "No candidate that is connected has taken it." : why) + running)
+                    .setFix(
+                            running.isEmpty()
+                                    ? "Check the candidates' hosts. keepalived logs to their system log."
+                                    : "Start musterd on a candidate, or repair its link to the managers. It takes the address about 15 seconds later.")
+                    .build());
         }
         if (status.getHoldersCount() > 1) {
+            if (lasts.compareTo(WITH_SEVERAL) < 0) {
+                return Optional.empty();
+            }
             return Optional.of(problem.apply(Mark.WARN, "is held by " + status.getHoldersCount() + " nodes")
-                            .setFix(
-                                    "Check the firewalls and the network between them. Until then, connections may break.")
-                            .build())
-                    .filter(_ -> lasts.compareTo(WITH_SEVERAL) >= 0);
+                    .setFix("Check the firewalls and the network between them. Until then, connections may break.")
+                    .build());
         }
         if (!why.isEmpty()) {
             return Optional.of((status.getWorks()
@@ -73,11 +76,13 @@ final class AddressHealth {
                     .setFix("Correct that on the host, or take the node out of the address's constraints.")
                     .build());
         }
+        if (status.getStarting() || AddressStatuses.hasStandby(state, address)) {
+            return Optional.empty();
+        }
         return Optional.of(problem.apply(Mark.WARN, "has no standby")
-                        .setWhy("If " + status.getHolders(0).getHostname() + " fails, no other node takes the address.")
-                        .setFix("Bring a candidate back, or add a node that meets the address's constraints.")
-                        .build())
-                .filter(_ -> !status.getStarting() && !AddressStatuses.hasStandby(state, address));
+                .setWhy("If " + status.getHolders(0).getHostname() + " fails, no other node takes the address.")
+                .setFix("Bring a candidate back, or add a node that meets the address's constraints.")
+                .build());
     }
 
     private static Timestamp lastChange(ClusterState state, FloatingAddress address) {
@@ -90,13 +95,13 @@ final class AddressHealth {
 
     /** See {@link Recovery#of}. */
     static Optional<String> recovery(ClusterState state, String name) {
-        return AddressStatuses.all(state).stream()
-                .filter(status -> status.getSpec().getName().equals(name))
-                .findFirst()
-                .map(status -> status.getHoldersList().stream()
-                        .filter(_ -> status.getWorks())
-                        .findFirst()
-                        .map(holder -> "is held by " + holder.getHostname()))
-                .orElse(Optional.of("was removed"));
+        for (var status : AddressStatuses.all(state)) {
+            if (status.getSpec().getName().equals(name)) {
+                return status.getWorks() && status.getHoldersCount() > 0
+                        ? Optional.of("is held by " + status.getHolders(0).getHostname())
+                        : Optional.empty();
+            }
+        }
+        return Optional.of("was removed");
     }
 }

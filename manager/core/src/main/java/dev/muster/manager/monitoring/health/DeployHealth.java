@@ -74,25 +74,31 @@ public final class DeployHealth {
     /** The rollback of an update that was not part of a deploy. */
     static Optional<HealthProblem> update(ClusterState state, Service service) {
         var name = service.getSpec().getAnnotations().getName();
-        return Rejections.open(service)
-                .filter(_ -> !service.getPendingDelete())
-                .filter(rejected -> StackDeploys.of(state, StackDeploys.stackOf(service)).stream()
-                        .filter(deploy -> deploy.getResult() != Result.SUCCEEDED)
-                        .flatMap(deploy -> deploy.getServicesList().stream())
-                        .noneMatch(part -> part.getId().equals(service.getId())
-                                && part.getResult() == Result.ROLLED_BACK
-                                && part.getRevision() == rejected.getRevision()))
-                .map(rejected -> Problems.of(
-                                Topic.UPDATE,
-                                service.getId(),
-                                Mark.WARN,
-                                rejected.getAt(),
-                                name,
-                                "has an update that was rolled back")
-                        .setWhy("Revision " + rejected.getRevision() + " has failed: " + rejected.getCause() + ".")
-                        .setFix("Update it with a fix, or accept it: muster status --dismiss " + name)
-                        .setAttempt(Long.toString(rejected.getRevision()))
-                        .build());
+        var open = Rejections.open(service);
+        if (open.isEmpty() || service.getPendingDelete()) {
+            return Optional.empty();
+        }
+        var rejected = open.get();
+        boolean ofDeploy = StackDeploys.of(state, StackDeploys.stackOf(service)).stream()
+                .filter(deploy -> deploy.getResult() != Result.SUCCEEDED)
+                .flatMap(deploy -> deploy.getServicesList().stream())
+                .anyMatch(part -> part.getId().equals(service.getId())
+                        && part.getResult() == Result.ROLLED_BACK
+                        && part.getRevision() == rejected.getRevision());
+        if (ofDeploy) {
+            return Optional.empty();
+        }
+        return Optional.of(Problems.of(
+                        Topic.UPDATE,
+                        service.getId(),
+                        Mark.WARN,
+                        rejected.getAt(),
+                        name,
+                        "has an update that was rolled back")
+                .setWhy("Revision " + rejected.getRevision() + " has failed: " + rejected.getCause() + ".")
+                .setFix("Update it with a fix, or accept it: muster status --dismiss " + name)
+                .setAttempt(Long.toString(rejected.getRevision()))
+                .build());
     }
 
     static Optional<HealthProblem> following(ClusterState state, String name) {

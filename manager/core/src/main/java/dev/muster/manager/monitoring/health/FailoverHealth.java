@@ -72,9 +72,10 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         var slots = all(health.state(), health.now()).stream()
                 .filter(one -> one.plan.service().getId().equals(serviceId))
                 .toList();
-        return Optional.of(attempt.equals(FEW_WITNESSES) ? "has enough witnesses again" : "can fail over again")
-                .filter(_ -> !slots.isEmpty()
-                        && slots.stream().allMatch(one -> one.mark() == Mark.OK && !one.losesTooMuchAtNextCopy()));
+        if (slots.isEmpty() || slots.stream().anyMatch(one -> one.mark() != Mark.OK || one.losesTooMuchAtNextCopy())) {
+            return Optional.empty();
+        }
+        return Optional.of(attempt.equals(FEW_WITNESSES) ? "has enough witnesses again" : "can fail over again");
     }
 
     public static List<FailoverStatus> statuses(ClusterState state, Instant now) {
@@ -145,40 +146,46 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
     }
 
     private Optional<HealthProblem> problem() {
-        var problem = switch (mark()) {
-            case BAD -> Optional.of(problem(Mark.BAD, text()).setWhy(why()).setFix(waysOut()));
-            case RUN ->
-                Optional.of(problem(Mark.WARN, text())
-                                .setLostNode(plan.home())
-                                .setWhy(plan.dataAt()
-                                        .map(at -> "Its writes since " + StorageOperations.time(Timestamps.of(at))
-                                                + " will be lost.")
-                                        .orElse(""))
-                                .setFix(repair().filter(_ -> !plan.underWay()).orElse("It needs no command.")
-                                        + (plan.dataAt().isPresent() && !plan.underWay()
-                                                ? " To lose nothing, bring " + home() + " back before it begins."
-                                                : "")))
-                        .filter(_ -> isHomeLost());
-            case WARN ->
-                Optional.of(problem(Mark.WARN, text())
-                                .setWhy(why() + " If " + home() + " is lost, the service waits for you.")
-                                .setFix(remedy()))
-                        .filter(_ -> !now.isBefore(lastChange().plus(SETTLING)));
-            default -> Optional.<HealthProblem.Builder>empty();
-        };
-        return problem.or(() -> plan.writers().stream()
-                        .filter(_ -> !isHomeLost())
-                        .flatMap(task -> fewWitnesses(task).stream())
-                        .findFirst())
+        if (mark() == Mark.BAD) {
+            return Optional.of(
+                    problem(Mark.BAD, text()).setWhy(why()).setFix(waysOut()).build());
+        }
+        if (isHomeLost()) {
+            return Optional.of(failingOver());
+        }
+        if (mark() == Mark.WARN && !now.isBefore(lastChange().plus(SETTLING))) {
+            return Optional.of(problem(Mark.WARN, text())
+                    .setWhy(why() + " If " + home() + " is lost, the service waits for you.")
+                    .setFix(remedy())
+                    .build());
+        }
+        return plan.writers().stream()
+                .flatMap(task -> fewWitnesses(task).stream())
+                .findFirst()
                 .map(HealthProblem.Builder::build);
     }
 
+    private HealthProblem failingOver() {
+        var fix = "It needs no command.";
+        if (!plan.underWay()) {
+            fix = repair().orElse(fix)
+                    + (plan.dataAt().isPresent()
+                            ? " To lose nothing, bring " + home() + " back before it begins."
+                            : "");
+        }
+        var lost = plan.dataAt()
+                .map(at -> "Its writes since " + StorageOperations.time(Timestamps.of(at)) + " will be lost.");
+        return problem(Mark.WARN, text())
+                .setLostNode(plan.home())
+                .setWhy(lost.orElse(""))
+                .setFix(fix)
+                .build();
+    }
+
     private HealthProblem.Builder problem(Mark mark, String text) {
-        var since = state.node(plan.home())
-                .filter(_ -> isHomeLost())
-                .map(node -> node.getStatus().getSince());
-        return Problems.of(
-                Topic.FAILOVER, plan.service().getId(), mark, since.orElse(Timestamps.of(now)), serviceName(), text);
+        var home = state.node(plan.home());
+        var since = home.isPresent() && isHomeLost() ? home.get().getStatus().getSince() : Timestamps.of(now);
+        return Problems.of(Topic.FAILOVER, plan.service().getId(), mark, since, serviceName(), text);
     }
 
     private Instant lastChange() {
@@ -225,8 +232,10 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
 
     /** What the standby node has found wrong. A failover tries all the same, since that may be out of date. */
     private Optional<String> repair() {
+        if (plan.standbyNode().isEmpty()) {
+            return Optional.empty();
+        }
         return plan.writers().stream()
-                .filter(_ -> !plan.standbyNode().isEmpty())
                 .flatMap(task -> StandbyNodes.obstacle(state, task, plan.standbyNode()).stream())
                 .findFirst()
                 .map(text -> "It cannot move until this is repaired: " + text + ".");

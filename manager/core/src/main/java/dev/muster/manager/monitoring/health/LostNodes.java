@@ -91,11 +91,12 @@ public record LostNodes(ClusterState state, List<Node> lost) {
         }
         return switch (problem.getTopic()) {
             case MANAGERS, SHARED_IMAGE ->
-                lost.stream()
-                        .filter(Node::hasManagerStatus)
-                        .filter(_ -> !Problems.isFailing(problem))
-                        .map(Node::getId)
-                        .findFirst();
+                Problems.isFailing(problem)
+                        ? Optional.empty()
+                        : lost.stream()
+                                .filter(Node::hasManagerStatus)
+                                .map(Node::getId)
+                                .findFirst();
             case ADDRESS ->
                 AddressCandidates.addresses(state).stream()
                         .filter(address ->
@@ -106,12 +107,15 @@ public record LostNodes(ClusterState state, List<Node> lost) {
                         .filter(id ->
                                 lost.stream().anyMatch(node -> node.getId().equals(id)))
                         .findFirst();
-            case BACKUP, STANDBY ->
-                Optional.ofNullable(state.volumes().get(problem.getId()))
-                        .filter(_ -> problem.getReason().getCode() != Code.NO_BACKUP_TARGET)
-                        .flatMap(volume -> state.node(volume.getHome()))
+            case BACKUP, STANDBY -> {
+                var volume = state.volumes().get(problem.getId());
+                if (volume == null || problem.getReason().getCode() == Code.NO_BACKUP_TARGET) {
+                    yield Optional.empty();
+                }
+                yield state.node(volume.getHome())
                         .filter(home -> !NodeHealth.isConnected(home))
                         .map(Node::getId);
+            }
             case SERVICE ->
                 state.tasksByService(problem.getId()).stream()
                         .filter(task -> EFFECTS.contains(problem.getReason().getCode()) && !TaskStates.ended(task))

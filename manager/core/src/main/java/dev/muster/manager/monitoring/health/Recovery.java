@@ -128,8 +128,10 @@ public final class Recovery {
     }
 
     private static Optional<String> service(ServiceHealth service) {
-        return Optional.of(service.isRouteTrouble() ? "has its tasks again" : "is " + service.status())
-                .filter(_ -> service.mark() != Mark.RUN && !service.isRunningJob());
+        if (service.mark() == Mark.RUN || service.isRunningJob()) {
+            return Optional.empty();
+        }
+        return Optional.of(service.isRouteTrouble() ? "has its tasks again" : "is " + service.status());
     }
 
     private static Optional<String> data(ClusterState state, Volume volume) {
@@ -149,8 +151,9 @@ public final class Recovery {
 
     /** A new target has neither failed nor succeeded. */
     private static Optional<String> atTarget(ClusterState state, boolean succeeded, String text) {
-        return StorageHealth.hasTarget(state)
-                ? Optional.of(text).filter(_ -> succeeded)
-                : Optional.of("no longer has a backup target");
+        if (!StorageHealth.hasTarget(state)) {
+            return Optional.of("no longer has a backup target");
+        }
+        return succeeded ? Optional.of(text) : Optional.empty();
     }
 }

@@ -58,19 +58,22 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
             var cause = Cause.of(Explained.of(service.getEndpoint()));
             return Optional.of(of(service.getMeta().getUpdatedAt(), NO_NEW_TASKS, "", cause));
         }
-        return SlotHealth.failing(slots)
-                .map(slot -> new ServiceTrouble(
-                        slot.since(),
-                        "keeps restarting",
-                        slot.failure(state, now) + (slot.isGivenUp(state, service) ? ". " + GIVEN_UP : ""),
-                        slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
-                .or(() -> release(state, service))
+        var failing = SlotHealth.failing(slots);
+        if (failing.isPresent()) {
+            var slot = failing.get();
+            return Optional.of(new ServiceTrouble(
+                    slot.since(),
+                    "keeps restarting",
+                    slot.failure(state, now) + (slot.isGivenUp(state, service) ? ". " + GIVEN_UP : ""),
+                    slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)));
+        }
+        return release(state, service)
                 .or(() -> waiting(SlotHealth.of(slots, Kind.WAITING).toList()))
                 .or(() -> unhealthy(state, service))
                 .or(() -> failingCanary(service))
-                .or(() -> paused(state, service).filter(_ -> !hasOnlyCompleted(state, service, slots)))
+                .or(() -> paused(state, service, slots))
                 .or(() -> blocked(service))
-                .or(() -> stalled(state, service, slots).filter(_ -> !Hooks.isUnfinished(service)))
+                .or(() -> Hooks.isUnfinished(service) ? Optional.empty() : stalled(state, service, slots))
                 .or(() -> outdated(state, Canaries.stable(service), slots))
                 .or(() -> FailedChecks.trouble(state, slots))
                 .or(() -> warning(slots))
@@ -132,9 +135,9 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         since, "has a failing canary", text, Cause.of(Explained.of(Code.CANARY_ERRORS, text))));
     }
 
-    private static Optional<ServiceTrouble> paused(ClusterState state, Service service) {
+    private static Optional<ServiceTrouble> paused(ClusterState state, Service service, List<SlotHealth> slots) {
         var status = service.getUpdateStatus();
-        if (!UpdateMessages.isPaused(status)) {
+        if (!UpdateMessages.isPaused(status) || hasOnlyCompleted(state, service, slots)) {
             return Optional.empty();
         }
         var pause = Explained.of(status);
@@ -236,16 +239,18 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
         if (!Members.areIn(service)) {
             return "";
         }
-        var absent = waiting(SlotHealth.of(slots, Kind.WAITING).toList())
-                .filter(_ -> SlotHealth.failing(slots).isPresent())
-                .map(one -> " " + Words.sentence(one.reason()));
+        var absent = SlotHealth.failing(slots).isEmpty()
+                ? ""
+                : waiting(SlotHealth.of(slots, Kind.WAITING).toList())
+                        .map(one -> " " + Words.sentence(one.reason()))
+                        .orElse("");
         var disruptions = new Disruptions(state, now);
         var held = slots.stream()
                 .flatMap(slot -> disruptions.holding(slot.task()).filter(Disruptions.Wait::unlimited).stream()
                         .map(wait -> " The stop of " + SlotNames.of(state, slot.task()) + " "
                                 + wait.reason().text()))
                 .findFirst();
-        return absent.orElse("") + held.orElse("");
+        return absent + held.orElse("");
     }
 
     /** No task runs, and the one that is on its way takes too long. */

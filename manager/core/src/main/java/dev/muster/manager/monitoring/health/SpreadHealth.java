@@ -26,9 +26,9 @@ final class SpreadHealth {
 
     /** Empty if the problem has ended only because no other node can take a member now. */
     static Optional<String> recovery(ClusterState state, Service service) {
-        return Optional.of("no longer has most of its members on one host")
-                .filter(_ -> Members.byNode(state, service).values().stream()
-                        .noneMatch(tasks -> Members.areMost(service, tasks)));
+        boolean crowded =
+                Members.byNode(state, service).values().stream().anyMatch(tasks -> Members.areMost(service, tasks));
+        return crowded ? Optional.empty() : Optional.of("no longer has most of its members on one host");
     }
 
     private static HealthProblem problem(ClusterState state, Service service, List<Task> tasks) {

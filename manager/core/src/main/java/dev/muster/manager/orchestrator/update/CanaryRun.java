@@ -211,10 +211,8 @@ final class CanaryRun {
         }
         var next = service.toBuilder().setCanary(status);
         if (!paused) {
-            var shown = CanarySpec.failing(next.build())
-                    .filter(_ -> status.hasRunningSince())
-                    .map(message::withText)
-                    .orElse(message);
+            var failing = CanarySpec.failing(next.build());
+            var shown = failing.isPresent() && status.hasRunningSince() ? message.withText(failing.get()) : message;
             next.setUpdateStatus(shown.into(CanaryTrial.updating(service, now)));
         }
         if (!next.build().equals(service)) {

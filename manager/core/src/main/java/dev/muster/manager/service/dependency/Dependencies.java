@@ -52,9 +52,11 @@ public final class Dependencies {
         if (Hooks.hasFailed(service)) {
             return Optional.of(Explained.of(Code.PRE_START_FAILED, WAITS + Hooks.PRE_START + FAILED));
         }
-        return otherServices(state, service)
-                .or(() -> Optional.of(Explained.of(Code.WAITS_FOR_PRE_START, WAITS + Hooks.PRE_START))
-                        .filter(_ -> Hooks.isUnfinished(service)));
+        var other = otherServices(state, service);
+        if (other.isEmpty() && Hooks.isUnfinished(service)) {
+            return Optional.of(Explained.of(Code.WAITS_FOR_PRE_START, WAITS + Hooks.PRE_START));
+        }
+        return other;
     }
 
     /** The same for the tasks of one revision, which may be left over from an update whose pre_start has not succeeded. */
@@ -64,11 +66,12 @@ public final class Dependencies {
                 && !service.getPreStart().getUnpreparedRevisionsList().contains(revision.getRevision())) {
             return otherServices(state, service);
         }
-        return obstacle(state, service)
-                .or(() -> Optional.of(Explained.of(
-                                Code.WAITS_FOR_PRE_START,
-                                WAITS + "its replacement: pre_start has not succeeded for its revision"))
-                        .filter(_ -> PreStarts.isUnprepared(service, revision)));
+        var obstacle = obstacle(state, service);
+        if (obstacle.isEmpty() && PreStarts.isUnprepared(service, revision)) {
+            return Optional.of(Explained.of(
+                    Code.WAITS_FOR_PRE_START, WAITS + "its replacement: pre_start has not succeeded for its revision"));
+        }
+        return obstacle;
     }
 
     /** The part of the obstacle that pre_start waits for too. */

@@ -37,9 +37,11 @@ public record SmallestLink(String nodeId, int mtu) {
 
     /** For users: why a new network does not get the MTU that its spec asks for. */
     public static Optional<String> warning(ClusterState state, NetworkSpec spec) {
-        return NetworkMtu.asked(spec)
-                .filter(_ -> NetworkDriver.OVERLAY.drives(spec))
-                .flatMap(asked -> of(state).flatMap(link -> link.warning(state, spec, asked)));
+        var asked = NetworkMtu.asked(spec);
+        if (asked.isEmpty() || !NetworkDriver.OVERLAY.drives(spec)) {
+            return Optional.empty();
+        }
+        return of(state).flatMap(link -> link.warning(state, spec, asked.get()));
     }
 
     private Optional<String> warning(ClusterState state, NetworkSpec spec, int asked) {

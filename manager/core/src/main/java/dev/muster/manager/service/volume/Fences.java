@@ -133,8 +133,8 @@ public final class Fences {
 
     /** Why a task is not placed yet. */
     public static Optional<Explained> obstacle(ClusterState state, Task task) {
-        var blocker = Leases.blocker(state, task).filter(_ -> task.getDesiredState() != TaskState.TASK_READY);
-        if (blocker.isPresent()) {
+        var blocker = Leases.blocker(state, task);
+        if (blocker.isPresent() && task.getDesiredState() != TaskState.TASK_READY) {
             return Optional.of(Explained.of(
                     Code.VOLUME_HELD,
                     "waiting for the old task on "
@@ -163,9 +163,11 @@ public final class Fences {
         if (gap.isEmpty() && task.getFence().getState() == TaskFence.State.OVERDUE) {
             gap = Optional.of("not all nodes have confirmed that they refuse the old task");
         }
-        return gap.filter(_ -> !isFrozen(state, task))
-                .map(text -> text + ": make sure that " + NodeName.of(state, task.getNodeId())
-                        + " is switched off, unless it is connected again");
+        if (gap.isEmpty() || isFrozen(state, task)) {
+            return Optional.empty();
+        }
+        return Optional.of(gap.get() + ": make sure that " + NodeName.of(state, task.getNodeId())
+                + " is switched off, unless it is connected again");
     }
 
     /** Whether its lease has ended. A witness that restarts takes its confirmation back for a while, but the fence keeps it. */

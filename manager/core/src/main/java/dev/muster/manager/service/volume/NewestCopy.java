@@ -107,7 +107,7 @@ public record NewestCopy(
 
     /** The backup, unless it is one of other data that the volume has had. */
     public Optional<VolumeBackup> ownBackup() {
-        return backup.filter(_ -> StorageOperations.lastBackup(volume).isPresent());
+        return StorageOperations.lastBackup(volume).isPresent() ? backup : Optional.empty();
     }
 
     /** Whether there is a standby copy, and no newer backup. */

@@ -56,10 +56,11 @@ public final class TrustedImages {
         var names = new HashMap<String, Set<String>>();
         for (var service : state.services().values()) {
             for (var image : of(service.getSpec())) {
-                ruleFor(state, image)
-                        .filter(_ -> !service.getPendingDelete() && accepted.test(image))
-                        .ifPresent(rule -> names.computeIfAbsent(rule.getPattern(), _ -> new TreeSet<>())
-                                .add(service.getSpec().getAnnotations().getName()));
+                var rule = ruleFor(state, image);
+                if (rule.isPresent() && !service.getPendingDelete() && accepted.test(image)) {
+                    names.computeIfAbsent(rule.get().getPattern(), _ -> new TreeSet<>())
+                            .add(service.getSpec().getAnnotations().getName());
+                }
             }
         }
         return names;

@@ -74,16 +74,20 @@ record FailoverLimits(ClusterState state, Instant now) {
             return Optional.empty();
         }
         if (!Fences.isPending(task)) {
+            if (!Leases.blocksSlot(state, task)) {
+                return Optional.empty();
+            }
             return Optional.of("its cluster volume is not detached from " + NodeName.of(state, task.getNodeId())
-                            + " yet: see `muster volume ls --cluster`")
-                    .filter(_ -> Leases.blocksSlot(state, task));
+                    + " yet: see `muster volume ls --cluster`");
         }
         var names = Leases.unconfirmed(state, task).stream()
                 .map(id -> NodeName.of(state, id))
                 .toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.of("it waits for " + Words.few(names)
-                        + " to confirm the end of the task's lease: see the daemon's log there")
-                .filter(_ -> !names.isEmpty());
+                + " to confirm the end of the task's lease: see the daemon's log there");
     }
 
     /** If much fails at once, the cause is probably not the hosts. */

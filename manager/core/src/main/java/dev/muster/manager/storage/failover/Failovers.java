@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -127,12 +128,13 @@ public final class Failovers {
         }
         var destinations = new Destinations(state);
         var group = alone(state, task);
-        return state.node(task.getLease().getStandbyNode())
-                .filter(node -> isUndecided(node)
-                        || destinations.obstacle(group, List.of(), node).isEmpty())
-                .map(Node::getId)
-                .or(() -> destinations.choose(group, List.of(), task.getNodeId()))
-                .orElse("");
+        var chosen = state.node(task.getLease().getStandbyNode()).orElse(null);
+        if (chosen != null
+                && (isUndecided(chosen)
+                        || destinations.obstacle(group, List.of(), chosen).isEmpty())) {
+            return chosen.getId();
+        }
+        return destinations.choose(group, List.of(), task.getNodeId()).orElse("");
     }
 
     private static boolean isUndecided(Node node) {
@@ -161,19 +163,20 @@ public final class Failovers {
         var writers = Leases.blocksSlot(state, task) || !task.hasLease() ? List.of(task) : List.<Task>of();
         boolean underWay = task.getFence().getAutomatic();
         var obstacle = notFreezable(writers);
-        if (!TaskStates.stopRequested(task)) {
-            obstacle = obstacle.or(() -> standby.isEmpty()
-                            ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
-                            : Optional.empty())
-                    .or(() -> anonymousData(writers))
-                    .or(() -> sharedClusterVolume(task))
-                    .or(() -> limits.tooSoon(service, task.getSlot()))
-                    .or(() -> limits.widerFailure(home))
-                    .or(() -> unprepared(writers, home, standby));
+        if (obstacle.isEmpty() && !TaskStates.stopRequested(task)) {
+            obstacle = standby.isEmpty()
+                    ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
+                    : anonymousData(writers)
+                            .or(() -> sharedClusterVolume(task))
+                            .or(() -> limits.tooSoon(service, task.getSlot()))
+                            .or(() -> limits.widerFailure(home))
+                            .or(() -> unprepared(writers, home, standby));
         }
-        // A task that is to stop anyway serves nobody, so nothing is gained by waiting.
-        var beginsAt =
-                limits.beginning(home).filter(_ -> !underWay).map(at -> TaskStates.stopRequested(task) ? now : at);
+        var beginsAt = underWay ? Optional.<Instant>empty() : limits.beginning(home);
+        if (beginsAt.isPresent() && TaskStates.stopRequested(task)) {
+            // A task that is to stop anyway serves nobody, so nothing is gained by waiting.
+            beginsAt = Optional.of(now);
+        }
         return new FailoverPlan(
                 service,
                 task.getSlot(),
@@ -183,11 +186,7 @@ public final class Failovers {
                 writers,
                 Optional.empty(),
                 maxLoss(service),
-                underWay
-                        ? writers.stream()
-                                .flatMap(writer -> limits.stalled(writer).stream())
-                                .findFirst()
-                        : obstacle,
+                underWay ? first(writers, limits::stalled) : obstacle,
                 false,
                 beginsAt,
                 underWay);
@@ -216,33 +215,27 @@ public final class Failovers {
                 .filter(one -> StorageOperations.names(one).stream().anyMatch(group.names()::contains))
                 .findFirst();
         boolean underWay = switching.filter(StorageOperation::hasMaxLoss).isPresent();
-        var beginsAt = limits.beginning(home).filter(_ -> !underWay);
+        var beginsAt = underWay ? Optional.<Instant>empty() : limits.beginning(home);
         var leaseEnd = beginsAt.map(at -> at.isAfter(now) ? at : now)
                 .orElse(now.plus(NOTICING))
                 .plus(FENCING);
-        var obstacle = state.node(home).isEmpty() ? Optional.of("its node was removed") : Optional.<String>empty();
-        obstacle = obstacle.or(() -> switching
-                        .filter(_ -> beginsAt.isPresent())
-                        .map(one -> "the " + Operations.title(state, one) + " is under way"))
-                .or(() -> limits.cancelled(group, home))
-                .or(() -> notCopied(group, home, standby))
-                .or(() -> anonymousData(writers))
-                .or(() -> notFreezable(writers));
-        var excess = obstacle.isPresent()
-                ? Optional.<String>empty()
-                : FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss);
-        obstacle = obstacle.or(() -> excess)
-                .or(() -> new Destinations(state)
-                        .obstacle(group, group.names(), state.node(standby).orElseThrow()))
-                .or(() -> writers.stream()
-                        .flatMap(task -> sharedClusterVolume(task).stream())
-                        .findFirst())
-                .or(() -> labelled.stream()
-                        .flatMap(use -> limits.tooSoon(use.service(), use.slot()).stream())
-                        .findFirst())
-                .or(() -> limits.widerFailure(home))
-                .or(() -> limits.failedAttempt(group, home))
-                .or(() -> unprepared(writers, home, standby));
+        Optional<String> obstacle;
+        if (state.node(home).isEmpty()) {
+            obstacle = Optional.of("its node was removed");
+        } else if (switching.isPresent() && beginsAt.isPresent()) {
+            obstacle = Optional.of("the " + Operations.title(state, switching.get()) + " is under way");
+        } else {
+            obstacle = limits.cancelled(group, home)
+                    .or(() -> notCopied(group, home, standby))
+                    .or(() -> anonymousData(writers))
+                    .or(() -> notFreezable(writers));
+        }
+        boolean tooOld = false;
+        if (obstacle.isEmpty()) {
+            obstacle = FailoverStep.excessiveLoss(dataAt.orElseThrow(), leaseEnd, maxLoss);
+            tooOld = obstacle.isPresent();
+        }
+        obstacle = obstacle.or(() -> obstacleBeyondData(group, labelled, writers, home, standby));
         return new FailoverPlan(
                 service,
                 slot,
@@ -252,12 +245,8 @@ public final class Failovers {
                 writers,
                 dataAt,
                 maxLoss,
-                underWay
-                        ? writers.stream()
-                                .flatMap(writer -> limits.stalled(writer).stream())
-                                .findFirst()
-                        : obstacle,
-                !underWay && excess.isPresent(),
+                underWay ? first(writers, limits::stalled) : obstacle,
+                !underWay && tooOld,
                 beginsAt,
                 underWay);
     }
@@ -316,23 +305,41 @@ public final class Failovers {
         var silent = report.getSilentList().stream()
                 .map(id -> NodeName.of(state, id))
                 .toList();
-        return Witnesses.of(state, task, task.getLease().getStandbyNode())
-                .shortage()
-                .or(() -> Optional.of(report.getProblem())
-                        .filter(text -> !text.isEmpty())
-                        .map(text -> "the task has no guard on " + host + ": " + text))
-                .or(() -> silent.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of("the task's guard on " + host + " gets no answer from " + Words.few(silent)
-                                + ": check that the data path port is open between them"));
+        var shortage =
+                Witnesses.of(state, task, task.getLease().getStandbyNode()).shortage();
+        if (shortage.isPresent()) {
+            return shortage;
+        }
+        if (!report.getProblem().isEmpty()) {
+            return Optional.of("the task has no guard on " + host + ": " + report.getProblem());
+        }
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the task's guard on " + host + " gets no answer from " + Words.few(silent)
+                        + ": check that the data path port is open between them");
+    }
+
+    /** The first reason against a failover whose copies are good enough. */
+    private Optional<String> obstacleBeyondData(
+            VolumeGroup group, List<VolumeGroup.Use> labelled, List<Task> writers, String home, String standby) {
+        return new Destinations(state)
+                .obstacle(group, group.names(), state.node(standby).orElseThrow())
+                .or(() -> first(writers, this::sharedClusterVolume))
+                .or(() -> first(labelled, use -> limits.tooSoon(use.service(), use.slot())))
+                .or(() -> limits.widerFailure(home))
+                .or(() -> limits.failedAttempt(group, home))
+                .or(() -> unprepared(writers, home, standby));
+    }
+
+    private static <T> Optional<String> first(List<T> all, Function<T, Optional<String>> obstacle) {
+        return all.stream().flatMap(one -> obstacle.apply(one).stream()).findFirst();
     }
 
     /** Only beforehand: once the home is down, the standby node tries again. */
     private Optional<String> unprepared(List<Task> writers, String home, String standby) {
-        return writers.stream()
-                .filter(_ -> !NodeEligibility.isDown(state.node(home)))
-                .flatMap(task -> StandbyNodes.obstacle(state, task, standby).stream())
-                .findFirst();
+        return NodeEligibility.isDown(state.node(home))
+                ? Optional.empty()
+                : first(writers, task -> StandbyNodes.obstacle(state, task, standby));
     }
 
     /** Nothing copies an anonymous volume, and it may hold the whole database. */

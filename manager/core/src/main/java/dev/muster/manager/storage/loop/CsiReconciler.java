@@ -102,9 +102,10 @@ public final class CsiReconciler implements ControlLoop {
             }
             for (var node :
                     wanted.stream().flatMap(id -> state.node(id).stream()).toList()) {
-                VolumeUsers.driver(node, volume)
-                        .filter(_ -> next.getAttachmentsCount() == 0 || !ClusterVolumes.onOneNode(volume.getSpec()))
-                        .ifPresent(driver -> next.addAttachments(next(volume, attachment(node, driver), true)));
+                if (next.getAttachmentsCount() == 0 || !ClusterVolumes.onOneNode(volume.getSpec())) {
+                    VolumeUsers.driver(node, volume)
+                            .ifPresent(driver -> next.addAttachments(next(volume, attachment(node, driver), true)));
+                }
             }
             if (volume.getPendingDelete() && tasks.isEmpty() && next.getAttachmentsCount() == 0) {
                 next.setStep(byController(volume, continued(volume.getStep(), CsiWork.Type.DELETE)));

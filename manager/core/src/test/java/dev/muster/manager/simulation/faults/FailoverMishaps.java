@@ -53,9 +53,11 @@ final class FailoverMishaps {
             return;
         }
         Runnable fault = kind == 1
-                ? () -> machines.stream()
-                        .filter(_ -> random.nextInt(5) > 0)
-                        .forEach(one -> open.add(outages.killDaemon(one)))
+                ? () -> machines.forEach(one -> {
+                    if (random.nextInt(5) > 0) {
+                        open.add(outages.killDaemon(one));
+                    }
+                })
                 : () -> open.add(lose(random.nextBoolean() ? standby() : any(others)));
         // The witnesses may change just before the fault, or during it.
         if (random.nextBoolean()) {

@@ -26,6 +26,7 @@ import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -78,7 +79,10 @@ enum PlantedBug implements Plant {
     IGNORED_FAILURE(Rule.NOTIFICATIONS) {
         @Override
         public Notifier.Webhook webhook(Notifier.Webhook webhook) {
-            return (secret, text) -> webhook.post(secret, text).filter(_ -> false);
+            return (secret, text) -> {
+                var _ = webhook.post(secret, text);
+                return Optional.empty();
+            };
         }
     },
     /** The newest message of a request comes first. */
