@@ -77,11 +77,12 @@ final class EndpointAllocation {
         for (var port : spec.getPortsList()) {
             var published = port;
             if (port.getPublishedPort() == 0 && PortAddresses.isIngress(port)) {
-                var number = Optional.ofNullable(kept.get(port))
-                        .map(Deque::poll)
-                        .filter(earlier -> pool.conflict(service, withNumber(port, earlier))
-                                .isEmpty())
-                        .or(() -> pool.dynamic(port.getProtocol()));
+                var number = Optional.ofNullable(kept.get(port)).map(Deque::poll);
+                if (number.isEmpty()
+                        || pool.conflict(service, withNumber(port, number.get()))
+                                .isPresent()) {
+                    number = pool.dynamic(port.getProtocol());
+                }
                 if (number.isEmpty()) {
                     return Optional.of(Explained.of(Code.PORT_IN_USE, PortPool.exhaustion(port.getProtocol())));
                 }

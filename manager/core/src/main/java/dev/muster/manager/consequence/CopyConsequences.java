@@ -163,12 +163,12 @@ record CopyConsequences(ClusterState before, ClusterState after, List<ServiceCha
 
     /** Of several services that ask for a policy, the one that the record names decides. */
     private static Optional<VolumePolicy> recorded(ClusterState state, String name) {
-        return VolumeRecords.named(state, name)
-                .filter(Volume::hasPolicy)
-                .map(Volume::getPolicy)
-                .findFirst()
-                .flatMap(policy -> state.service(policy.getServiceId())
-                        .flatMap(service -> policy(service, name, policy.getSlot())));
+        var volume = VolumeRecords.named(state, name).filter(Volume::hasPolicy).findFirst();
+        if (volume.isEmpty()) {
+            return Optional.empty();
+        }
+        var policy = volume.get().getPolicy();
+        return state.service(policy.getServiceId()).flatMap(service -> policy(service, name, policy.getSlot()));
     }
 
     private static Optional<VolumePolicy> policy(Service service, String name, long slot) {

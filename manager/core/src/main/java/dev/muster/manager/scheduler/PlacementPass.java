@@ -192,13 +192,7 @@ final class PlacementPass {
             var others = sharers.of(group.revision(), task.getSlot(), homes.exclusive());
             var place = moveTarget(task, filters)
                     .or(() -> beside(others, filters, former))
-                    .or(() -> homes.mayGetData()
-                            .flatMap(home -> candidates.of(home.getId()))
-                            .filter(home -> passes(filters, home, former.filter(before -> isOn(before, home)))))
-                    .or(() -> homes.preferred()
-                            .flatMap(home -> candidates.of(home.getId()))
-                            .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home))
-                            .filter(home -> passes(filters, home, former.filter(before -> isOn(before, home)))))
+                    .or(() -> atHome(homes, tree, group, filters, former))
                     .or(() -> fittingAll(group, others, filters))
                     .orElseGet(() -> best(tree, fits, filters, former));
             if (place == null) {
@@ -228,6 +222,19 @@ final class PlacementPass {
                 .flatMap(old -> candidates.of(
                         old.getFence().getAutomatic() ? old.getLease().getStandbyNode() : old.getMoveTo()))
                 .filter(target -> passes(filters, target, Optional.empty()));
+    }
+
+    /** The node that may get the task's data, or else the one on which its slot left some. */
+    private Optional<Candidate> atHome(
+            VolumeHomes homes, SpreadTree tree, TaskGroup group, List<NodeFilter> filters, Optional<Task> former) {
+        Predicate<Candidate> fits = home -> passes(filters, home, former.filter(before -> isOn(before, home)));
+        var awaited = homes.mayGetData().flatMap(home -> candidates.of(home.getId()));
+        if (awaited.isPresent() && fits.test(awaited.get())) {
+            return awaited;
+        }
+        return homes.preferred()
+                .flatMap(home -> candidates.of(home.getId()))
+                .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home) && fits.test(home));
     }
 
     /** The node of a task that shares a volume with this one, or the node to which its own volumes will take it. */

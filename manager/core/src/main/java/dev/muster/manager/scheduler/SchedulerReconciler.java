@@ -100,17 +100,16 @@ public final class SchedulerReconciler implements ControlLoop {
     private static Collection<TaskGroup> worthRetrying(ClusterState state, PlacementPass pass, Touched touched) {
         var groups = new TreeMap<String, TaskGroup>();
         for (var id : touched.ids(Kind.KIND_TASK)) {
-            state.task(id)
-                    .filter(task -> task.getStatus().getState() == TaskState.TASK_PENDING
-                            && task.getStatus().getErr().isEmpty())
-                    .map(Ids::revision)
-                    .filter(revisionId -> !groups.containsKey(revisionId))
-                    .flatMap(revisionId -> Optional.ofNullable(
-                            state.taskQueries().waitingTasks().get(revisionId)))
-                    .ifPresent(tasks -> {
-                        var group = group(state, tasks);
-                        groups.put(group.revision().getId(), group);
-                    });
+            var task = state.task(id).orElse(null);
+            if (task != null
+                    && task.getStatus().getState() == TaskState.TASK_PENDING
+                    && task.getStatus().getErr().isEmpty()) {
+                var revisionId = Ids.revision(task);
+                var tasks = state.taskQueries().waitingTasks().get(revisionId);
+                if (tasks != null) {
+                    groups.computeIfAbsent(revisionId, _ -> group(state, tasks));
+                }
+            }
         }
         // A service that was changed itself may have different dependencies now.
         var released = Dependencies.dependents(state, touched);

@@ -198,11 +198,11 @@ final class VolumeHomes {
 
     /** For a service with several tasks: the node on which the task's slot left data that the task can reuse. */
     Optional<Node> preferred() {
-        return volumes.isEmpty()
-                ? Optional.empty()
-                : last().flatMap(former -> state.node(former.getNodeId()))
-                        .filter(this::hasSome)
-                        .or(this::prepared);
+        if (volumes.isEmpty()) {
+            return Optional.empty();
+        }
+        var node = last().flatMap(former -> state.node(former.getNodeId()));
+        return node.isPresent() && hasSome(node.get()) ? node : prepared();
     }
 
     /** The node on which pre_start has prepared the slot's volumes. It may not have reported their content yet. */
@@ -273,11 +273,12 @@ final class VolumeHomes {
                 .map(FilterDetails::name)
                 .collect(Collectors.joining(", "));
         if (!has(node, volume)) {
-            return !elsewhere.isEmpty()
-                    ? Optional.of("empty volume " + volume + ": there is data on " + elsewhere)
-                    : removed
-                            ? Optional.of("empty volume " + volume + ": the node that it was on is removed")
-                            : Optional.empty();
+            if (!elsewhere.isEmpty()) {
+                return Optional.of("empty volume " + volume + ": there is data on " + elsewhere);
+            }
+            return removed
+                    ? Optional.of("empty volume " + volume + ": the node that it was on is removed")
+                    : Optional.empty();
         }
         boolean single = exclusive.contains(volume);
         if (single && removed) {

@@ -39,10 +39,9 @@ public final class PayloadUse {
             state.service(revision.getServiceId())
                     .filter(service ->
                             !service.getPendingDelete() && service.getPreviousRevision() == revision.getRevision())
-                    .map(Names::of)
-                    .filter(name -> !now.contains(name))
-                    .ifPresent(former::add);
+                    .ifPresent(service -> former.add(Names.of(service)));
         }
+        former.removeAll(now);
         return PayloadUsers.newBuilder()
                 .addAllServices(shown)
                 .addAllFormer(former)

@@ -3,7 +3,6 @@ package dev.muster.manager.control.service;
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
-import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.service.TaskStates;
@@ -58,14 +57,13 @@ public final class PausedUpdates {
     /** The error of the last failed task, if that task is still stored. */
     private static String reason(ClusterState state, Service service) {
         var failed = service.getUpdateProgress().getFailedTasksList();
-        return failed.isEmpty()
-                ? ""
-                : state.task(failed.getLast())
-                        .map(Task::getStatus)
-                        .map(status -> status.getErr().isEmpty() ? status.getMessage() : status.getErr())
-                        .filter(text -> !text.isEmpty())
-                        .map(text -> " (" + text + ")")
-                        .orElse("");
+        var task = failed.isEmpty() ? null : state.task(failed.getLast()).orElse(null);
+        if (task == null) {
+            return "";
+        }
+        var status = task.getStatus();
+        var text = status.getErr().isEmpty() ? status.getMessage() : status.getErr();
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     private static String progressText(ClusterState state, Service service) {

@@ -198,11 +198,9 @@ final class NewOperations {
     /** @param nodeId empty if the cluster is to choose */
     String destination(Volume volume, VolumeGroup group, List<Volume> arriving, String nodeId) {
         var names = arriving.stream().map(Volume::getName).toList();
-        var to = Optional.of(nodeId)
-                .filter(id -> !id.isEmpty())
-                .or(() -> destinations.choose(group, names, volume.getHome()))
-                .orElseThrow(() -> refusal(
-                        volume, "has no suitable" + " node: " + destinations.explain(group, names, volume.getHome())));
+        var chosen = nodeId.isEmpty() ? destinations.choose(group, names, volume.getHome()) : Optional.of(nodeId);
+        var to = chosen.orElseThrow(
+                () -> refusal(volume, "has no suitable node: " + destinations.explain(group, names, volume.getHome())));
         var obstacle = state.node(to)
                 .map(node -> destinations.obstacle(group, names, node))
                 .orElseGet(() -> Operations.obstacle(state, to));

@@ -45,7 +45,7 @@ final class VolumeFinder {
 
     /** The record of the volume. If its host has joined again, a volume without a record is found too. */
     Volume toForget(String id) {
-        return uses.getOrDefault(id, List.of()).stream()
+        return usesOf(id)
                 .flatMap(use -> on(id, use.nodeId()).stream())
                 .filter(volume -> VolumeAdvice.rejoined(state, volume).isPresent())
                 .findFirst()
@@ -63,7 +63,7 @@ final class VolumeFinder {
             return recorded(name);
         }
         // Without a record, the node of its tasks counts as its home.
-        var used = uses.getOrDefault(name, List.of()).stream().flatMap(use -> on(name, use.nodeId()).stream());
+        var used = usesOf(name).flatMap(use -> on(name, use.nodeId()).stream());
         return used.filter(VolumeRecords::isSingle).findFirst().orElseGet(() -> existing(name, nodeId));
     }
 
@@ -85,7 +85,7 @@ final class VolumeFinder {
             return recorded;
         }
         // Data beside that of its tasks is older.
-        var used = uses.getOrDefault(name, List.of()).stream()
+        var used = usesOf(name)
                 .map(VolumeGroup.Use::nodeId)
                 .filter(id -> has(name, id))
                 .distinct()
@@ -105,8 +105,7 @@ final class VolumeFinder {
 
     private boolean isUsedElsewhere(Volume volume) {
         var name = volume.getName();
-        return uses.getOrDefault(name, List.of()).stream()
-                .anyMatch(use -> !use.nodeId().equals(volume.getHome()) && has(name, use.nodeId()));
+        return usesOf(name).anyMatch(use -> !use.nodeId().equals(volume.getHome()) && has(name, use.nodeId()));
     }
 
     /** The volume on this node, if there is one. */
@@ -116,14 +115,22 @@ final class VolumeFinder {
             return recorded;
         }
         var named = state.volumes().getOrDefault(name, blank(name, name));
-        boolean single = !VolumeRecords.hasHome(named)
-                && uses.getOrDefault(name, List.of()).stream()
-                        .allMatch(use -> use.single().contains(name)
-                                && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
+        boolean single = !VolumeRecords.hasHome(named) && isUsedOnlyOn(name, nodeId);
         var ownId = VolumeRecords.ownId(name, nodeId);
         var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
         return Optional.of(
                 VolumeRecords.homed(state, volume.toBuilder(), nodeId, now).build());
+    }
+
+    /** Whether all its users need a single volume, and none of them has data on another node. */
+    private boolean isUsedOnlyOn(String name, String nodeId) {
+        return usesOf(name)
+                .allMatch(use ->
+                        use.single().contains(name) && (use.nodeId().equals(nodeId) || !has(name, use.nodeId())));
+    }
+
+    private Stream<VolumeGroup.Use> usesOf(String name) {
+        return uses.getOrDefault(name, List.of()).stream();
     }
 
     private boolean has(String name, String nodeId) {
@@ -134,10 +141,16 @@ final class VolumeFinder {
 
     /** The repository may have backups of a volume that has neither data nor a record. */
     Volume toRestore(String name, String nodeId) {
-        return Optional.ofNullable(state.volumes().get(VolumeRecords.ownId(name, nodeId)))
-                .or(() -> find(name, ""))
-                .or(() -> Optional.ofNullable(state.volumes().get(name)))
-                .orElseGet(() -> valid(name));
+        var own = state.volumes().get(VolumeRecords.ownId(name, nodeId));
+        if (own != null) {
+            return own;
+        }
+        var found = find(name, "");
+        if (found.isPresent()) {
+            return found.get();
+        }
+        var named = state.volumes().get(name);
+        return named != null ? named : valid(name);
     }
 
     /** For a volume that does not exist yet. */
@@ -151,20 +164,24 @@ final class VolumeFinder {
 
     /** The volumes for which tasks would wait if the node were drained. */
     List<Volume> boundTo(String nodeId) {
-        return uses.entrySet().stream()
-                .filter(entry ->
-                        entry.getValue().stream().anyMatch(use -> use.single().contains(entry.getKey())))
-                .filter(entry -> Optional.ofNullable(state.volumes().get(entry.getKey()))
-                        .filter(VolumeRecords::hasHome)
-                        .map(volume -> volume.getHome().equals(nodeId)
-                                || (volume.getImplicit() && VolumeRecords.hasOwn(state, entry.getKey(), nodeId)))
-                        .orElseGet(() -> entry.getValue().stream()
-                                .anyMatch(use -> use.nodeId().equals(nodeId)
-                                        || (use.nodeId().isEmpty()
-                                                && state.nodesWithVolume(entry.getKey())
-                                                        .equals(Set.of(nodeId))))))
-                .flatMap(entry -> on(entry.getKey(), nodeId).stream())
+        return uses.keySet().stream()
+                .filter(name -> isBoundTo(name, nodeId))
+                .flatMap(name -> on(name, nodeId).stream())
                 .toList();
+    }
+
+    private boolean isBoundTo(String name, String nodeId) {
+        if (usesOf(name).noneMatch(use -> use.single().contains(name))) {
+            return false;
+        }
+        var volume = state.volumes().get(name);
+        if (volume != null && VolumeRecords.hasHome(volume)) {
+            return volume.getHome().equals(nodeId)
+                    || (volume.getImplicit() && VolumeRecords.hasOwn(state, name, nodeId));
+        }
+        boolean onlyThere = state.nodesWithVolume(name).equals(Set.of(nodeId));
+        return usesOf(name)
+                .anyMatch(use -> use.nodeId().equals(nodeId) || (use.nodeId().isEmpty() && onlyThere));
     }
 
     private static Volume valid(String name) {

@@ -107,15 +107,16 @@ public final class DeployResults {
     /** Whether the revision that this deploy has made ends over and over. */
     private static boolean keepsCrashing(
             ClusterState state, DeployRecord deploy, DeployedServiceOrBuilder part, Instant now) {
-        return state.revision(part.getId(), part.getRevision())
-                .filter(revision -> revision.getMeta()
-                        .getCreatedAt()
-                        .equals(deploy.getMeta().getCreatedAt()))
-                .flatMap(_ -> state.service(part.getId()))
-                .filter(service -> service.getRevision() == part.getRevision())
-                .flatMap(service -> SlotHealth.failing(SlotHealth.all(state, service, now)))
-                .filter(slot -> slot.times() >= 3)
-                .isPresent();
+        var revision = state.revision(part.getId(), part.getRevision()).orElse(null);
+        var service = state.service(part.getId()).orElse(null);
+        if (revision == null
+                || service == null
+                || service.getRevision() != part.getRevision()
+                || !revision.getMeta().getCreatedAt().equals(deploy.getMeta().getCreatedAt())) {
+            return false;
+        }
+        var failing = SlotHealth.failing(SlotHealth.all(state, service, now));
+        return failing.isPresent() && failing.get().times() >= 3;
     }
 
     /** A service that was removed or changed by hand says nothing more about the deploy. */

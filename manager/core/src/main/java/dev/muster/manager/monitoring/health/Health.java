@@ -102,9 +102,10 @@ public record Health(ClusterState state, Instant now, Findings findings, List<He
 
     /** What is wrong with a service in a few words; empty if nothing is. */
     public Optional<String> brief(String serviceId) {
-        return service(serviceId)
-                .filter(service -> service.mark().isTrouble())
-                .map(ServiceHealth::brief)
-                .or(() -> state.service(serviceId).flatMap(Rejections::open).map(_ -> "rolled back"));
+        var health = service(serviceId);
+        if (health.isPresent() && health.get().mark().isTrouble()) {
+            return Optional.of(health.get().brief());
+        }
+        return state.service(serviceId).flatMap(Rejections::open).map(_ -> "rolled back");
     }
 }

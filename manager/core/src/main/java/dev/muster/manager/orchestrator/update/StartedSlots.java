@@ -178,9 +178,10 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
             var noted = slot.tasks().stream()
                     .filter(task -> task.hasUpdate() && task.getUpdate().getRun() == run)
                     .reduce((_, last) -> last);
-            return listed.filter(entry -> noted.isEmpty() || isLater(slot, entry, noted.get()))
-                    .map(entry -> progress(slot, entry))
-                    .or(() -> noted.map(task -> progress(slot, task, task.getUpdate())));
+            if (listed.isPresent() && (noted.isEmpty() || isLater(slot, listed.get(), noted.get()))) {
+                return Optional.of(progress(slot, listed.get()));
+            }
+            return noted.map(task -> progress(slot, task, task.getUpdate()));
         }
 
         /** Whether a manager of an earlier version has led since the task was marked, and has begun the slot again. */

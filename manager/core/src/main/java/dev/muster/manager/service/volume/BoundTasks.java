@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Finds the tasks of a node that is down which can run nowhere else, because of their volumes or their constraints. Only
@@ -40,10 +39,12 @@ public final class BoundTasks {
 
     /** Why the task is kept, for users. Empty if it is not, or its node is not down. */
     public Optional<Explained> reason(Task task) {
-        var node = state.node(task.getNodeId())
-                .filter(found -> found.getStatus().getState() == NodeState.NODE_DOWN
-                        && found.getSpec().getAvailability() != Availability.AVAILABILITY_DRAIN);
-        if (node.isEmpty() || state.featureLevel() < FeatureLevel.V0_2_0 || !isWanted(task)) {
+        var node = state.node(task.getNodeId()).orElse(null);
+        if (node == null
+                || node.getStatus().getState() != NodeState.NODE_DOWN
+                || node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
+                || state.featureLevel() < FeatureLevel.V0_2_0
+                || !isWanted(task)) {
             return Optional.empty();
         }
         var service = state.service(task.getServiceId()).orElseThrow();
@@ -65,10 +66,11 @@ public final class BoundTasks {
                     "it is on " + down
                             + "; the task may still run there, and is kept until it fails over: see `muster status`"));
         }
-        return isPinned(service, node.get())
-                ? Optional.of(
-                        Explained.of(Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT))
-                : Optional.empty();
+        if (isPinned(service, node)) {
+            return Optional.of(
+                    Explained.of(Code.NODE_DOWN, task.getNodeId(), "its constraints allow only " + down + KEPT));
+        }
+        return Optional.empty();
     }
 
     /** A task that has not started serves nobody, so nothing is lost by replacing it. */
@@ -84,11 +86,17 @@ public final class BoundTasks {
         var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
         var own = HomeVolumes.of(state.revision(task), task.getSlot());
         return HomeVolumes.exclusive(service.getSpec(), current, task.getSlot()).stream()
-                .filter(own::contains)
-                .filter(name -> VolumeRecords.on(state, name, task.getNodeId()).isPresent()
-                        || (state.nodesWithVolume(name).contains(task.getNodeId())
-                                && Stream.ofNullable(state.volumes().get(name)).noneMatch(VolumeRecords::hasHome)))
+                .filter(name -> own.contains(name) && isOn(name, task.getNodeId()))
                 .toList();
+    }
+
+    /** By its record or, if no record gives it a home, by the node's report. */
+    private boolean isOn(String name, String nodeId) {
+        if (VolumeRecords.on(state, name, nodeId).isPresent()) {
+            return true;
+        }
+        var volume = state.volumes().get(name);
+        return state.nodesWithVolume(name).contains(nodeId) && (volume == null || !VolumeRecords.hasHome(volume));
     }
 
     private boolean isPinned(Service service, Node node) {

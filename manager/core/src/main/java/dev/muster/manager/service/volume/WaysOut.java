@@ -17,7 +17,6 @@ import dev.muster.manager.state.NodeName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 
 /** Collects the ways of one {@link VolumeAdvice}. One thread, used once. */
 final class WaysOut {
@@ -248,12 +247,15 @@ final class WaysOut {
         var twin = CopyList.secondNodeWithData(state, volume);
         // A higher generation does not prove later writes: a move that fails while it installs the data leaves one too.
         boolean laterCopy = newest.isAheadOf(id);
-        twin.map(node -> "those on " + reference(node))
-                .or(() -> laterCopy ? Optional.of(newest.standbyText() + ", in volumes/.storage") : Optional.empty())
-                .ifPresent(rival -> repair(
-                        id,
-                        "first compare its files on " + reference(id) + " with " + rival
-                                + ", because either may have the later writes"));
+        if (twin.isPresent() || laterCopy) {
+            var rival = twin.isPresent()
+                    ? "those on " + reference(twin.get())
+                    : newest.standbyText() + ", in volumes/.storage";
+            repair(
+                    id,
+                    "first compare its files on " + reference(id) + " with " + rival
+                            + ", because either may have the later writes");
+        }
         var found = VolumeState.of(state, volume);
         var use = (found instanceof VolumeState.Lost ? "use the same data on " : "use its newest data on ") + there;
         if (found.equals(new VolumeState.Lost(true))
