@@ -147,6 +147,7 @@ final class Sandbox implements AutoCloseable {
         return variables;
     }
 
+    /** Git ends with the same status for all failures, so only its words and those of ssh tell them apart. */
     private String reason(int status, String errors) throws IOException {
         if (memory.files().stream().anyMatch(file -> file.toFile().length() >= git.maxBytes())) {
             return "the commit has more than " + SizeText.of(git.maxBytes())

@@ -56,8 +56,6 @@ import java.util.stream.Stream;
 final class GroupPlanner {
     static final String BY_HAND = ". Move its stack by hand, as the manual's page on Docker Swarm says";
 
-    private static final String VOLUME = "has a volume";
-
     /** @param migration to store, if nothing blocks the group */
     record Planned(GroupPlan plan, Migration migration, SwarmObjects objects) {}
 
@@ -92,11 +90,17 @@ final class GroupPlanner {
         plan.setName(name);
         var objects = SwarmObjects.of(clusters.swarm(), services);
         boolean complete = tryObjects(objects).isEmpty();
+        // Services with volumes come first.
+        var laterReasons = new ArrayList<String>();
         for (var service : services) {
             var migrated = migrated(service, tasks.getOrDefault(service.getId(), List.of()));
             migration.addServices(migrated);
             plan.addServices(shown(migrated.getSpec()));
-            pauseReason(migrated).ifPresent(reason -> plan.addPauseReasons(Names.of(service) + " " + reason));
+            if (SwarmGroups.volumes(migrated.getSpec()).findAny().isPresent()) {
+                plan.addPauseReasons(Names.of(service) + " has a volume");
+            } else {
+                pauseReason(migrated).ifPresent(reason -> laterReasons.add(Names.of(service) + " " + reason));
+            }
             if (clusters.swarm().containsRefusals(service.getId())) {
                 plan.addBlockers("service " + Names.of(service) + ": "
                         + clusters.swarm().getRefusalsOrThrow(service.getId()) + BY_HAND);
@@ -112,10 +116,7 @@ final class GroupPlanner {
                 requireRoutePorts(service.getSpec());
             }
         }
-        var reasons = plan.getPauseReasonsList().stream()
-                .sorted(Comparator.comparing(reason -> !reason.endsWith(VOLUME)))
-                .toList();
-        plan.clearPauseReasons().addAllPauseReasons(reasons);
+        plan.addAllPauseReasons(laterReasons);
         migration
                 .setId(name)
                 .setPause(plan.getPauseReasonsCount() > 0)
@@ -281,11 +282,11 @@ final class GroupPlanner {
         return shown.build();
     }
 
-    /** Why the service may not run in both clusters for a moment. */
+    /** Why a service without a volume may not run in both clusters for a moment. */
     private static Optional<String> pauseReason(MigratedService service) {
         var spec = service.getSpec();
         if (SwarmGroups.hasData(spec)) {
-            return Optional.of(SwarmGroups.volumes(spec).findAny().isPresent() ? VOLUME : "has a bind mount");
+            return Optional.of("has a bind mount");
         }
         if (spec.getEndpoint().getPortsList().stream().anyMatch(PortAddresses::isOnHost)
                 || PredefinedNetwork.of(spec).contains(PredefinedNetwork.HOST)) {

@@ -219,6 +219,7 @@ final class Authority implements AcmeClient {
         return switch (failure) {
             case AcmeServerException refusal -> words(refusal.getProblem());
             case UnknownHostException _ -> authority + " has no address";
+            // The JDK has no public type for an unknown root.
             case SSLHandshakeException _
             when String.valueOf(failure.getMessage()).contains("PKIX path building") ->
                 authority + " has a certificate from an unknown root CA: specify that root with --acme-root";

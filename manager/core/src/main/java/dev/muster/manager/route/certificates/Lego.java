@@ -114,6 +114,7 @@ final class Lego implements AutoCloseable {
         }
         var exit = run(arguments, environment);
         if (exit.code() != 0) {
+            // lego ends with the same status for all failures, so only its words tell them apart.
             var last = exit.lastMessage();
             throw new OrderFailure(
                     OrderFailure.Kind.REFUSED,
