@@ -3,6 +3,7 @@ package dev.muster.manager.assembly;
 import dev.muster.api.JoinRaftRequest;
 import dev.muster.api.JoinRaftResponse;
 import dev.muster.api.MembershipGrpc;
+import dev.muster.host.Sleep;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** Asks the existing managers to admit this one to the Raft group. Blocks. */
@@ -42,10 +42,9 @@ record ManagerJoin(TlsContexts tls, EventLoopGroup loops, LongSupplier nanoTime)
                             + Objects.requireNonNullElse(e.getStatus().getDescription(), ""));
                 }
             }
-            if (nanoTime.getAsLong() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+            if (nanoTime.getAsLong() - deadline >= 0 || !Sleep.trySleep(PAUSE)) {
                 throw new ManagerFailure("no manager accepted the request to join: " + String.join("; ", answers));
             }
-            LockSupport.parkNanos(this, PAUSE.toNanos());
         }
     }
 

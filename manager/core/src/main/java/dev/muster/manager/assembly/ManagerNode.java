@@ -4,6 +4,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Peer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeChannel;
+import dev.muster.host.Sleep;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
@@ -63,7 +64,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -367,10 +367,9 @@ public final class ManagerNode implements AutoCloseable {
         var deadline = new JoinDeadline(timeout, sources.nanoTime().getAsLong());
         while (!isMember()) {
             if (deadline.hasPassed(sources.nanoTime().getAsLong(), raft.leader().isPresent())
-                    || Thread.currentThread().isInterrupted()) {
+                    || !Sleep.trySleep(POLL_INTERVAL)) {
                 return false;
             }
-            LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
         }
         return true;
     }

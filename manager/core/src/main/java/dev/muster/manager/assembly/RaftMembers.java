@@ -3,6 +3,7 @@ package dev.muster.manager.assembly;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.host.Sleep;
 import dev.muster.manager.consensus.membership.LogDisk;
 import dev.muster.manager.consensus.membership.RaftGroup;
 import dev.muster.manager.consensus.raft.MemberId;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** The members of this manager's group and the disk of its log, implemented with Raft. Any thread. */
 record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
@@ -89,7 +89,9 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
      */
     private void awaitFirstEntry(long applied) {
         for (int polls = 0; polls < 100 && (raft.leads() || raft.appliedIndex() <= applied); polls++) {
-            LockSupport.parkNanos(this, 10_000_000);
+            if (!Sleep.trySleep(Duration.ofMillis(10))) {
+                return;
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.api.channel.CallFailure;
+import dev.muster.host.Sleep;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -109,10 +109,9 @@ final class RecordedExec {
                 note("ExecEnd", "", how);
                 return;
             } catch (ControlFailure e) {
-                if (attempt == END_ATTEMPTS) {
+                if (attempt == END_ATTEMPTS || !Sleep.trySleep(END_PAUSE)) {
                     LOG.log(System.Logger.Level.WARNING, "the end of a command is not recorded: {0}", e.text());
-                } else {
-                    LockSupport.parkNanos(END_PAUSE.toNanos());
+                    return;
                 }
             }
         }
