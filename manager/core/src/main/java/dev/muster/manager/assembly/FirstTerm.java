@@ -10,16 +10,16 @@ final class FirstTerm {
     /** A group of one elects itself within a second; longer means that something is broken. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch started = new CountDownLatch(1);
 
-    void begun() {
-        begun.countDown();
+    void markStarted() {
+        started.countDown();
     }
 
     /** Waits until this manager has led; throws {@link ManagerFailure} on timeout. */
     void await() {
         try {
-            if (!begun.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!started.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new ManagerFailure("the first manager did not become leader within " + TIMEOUT);
             }
         } catch (InterruptedException e) {

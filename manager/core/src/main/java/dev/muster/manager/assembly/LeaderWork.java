@@ -110,7 +110,7 @@ record LeaderWork(
         logs.begin(term);
         // After the logs, which agents ask for as soon as they are registered.
         dispatcher.begin(term, loops);
-        firstTerm.begun();
+        firstTerm.markStarted();
     }
 
     private LowDisk hungDisk() {

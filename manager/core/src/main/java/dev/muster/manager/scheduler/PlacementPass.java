@@ -78,7 +78,7 @@ final class PlacementPass {
         return reasons.nextReview();
     }
 
-    /** If so, the scheduler must look again: no event tells it when a kept place becomes free. */
+    /** If so, the scheduler must look again: no event tells it when a reserved place becomes free. */
     boolean hasWithheldRoom() {
         return candidates.haveWithheldRoom();
     }

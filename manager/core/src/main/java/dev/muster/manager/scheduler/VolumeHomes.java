@@ -266,15 +266,15 @@ final class VolumeHomes {
     }
 
     private Optional<String> note(String volume, Node node, boolean ranBefore, boolean removed) {
-        var elsewhere = state.nodesWithVolume(volume).stream()
+        var otherHosts = state.nodesWithVolume(volume).stream()
                 .filter(id -> !id.equals(node.getId()))
                 .limit(MAX_NAMED)
                 .flatMap(id -> state.node(id).stream())
                 .map(FilterDetails::name)
                 .collect(Collectors.joining(", "));
         if (!has(node, volume)) {
-            if (!elsewhere.isEmpty()) {
-                return Optional.of("empty volume " + volume + ": there is data on " + elsewhere);
+            if (!otherHosts.isEmpty()) {
+                return Optional.of("empty volume " + volume + ": there is data on " + otherHosts);
             }
             return removed
                     ? Optional.of("empty volume " + volume + ": the node that it was on is removed")
@@ -284,8 +284,8 @@ final class VolumeHomes {
         if (single && removed) {
             return Optional.of("old volume " + volume + ": the node that had it last is removed");
         }
-        return single && !ranBefore && !elsewhere.isEmpty()
-                ? Optional.of("volume " + volume + " has data on " + elsewhere + " too")
+        return single && !ranBefore && !otherHosts.isEmpty()
+                ? Optional.of("volume " + volume + " has data on " + otherHosts + " too")
                 : Optional.empty();
     }
 

@@ -36,10 +36,10 @@ public final class CsiAssignments {
     }
 
     public static List<CsiWork> of(ClusterState state, String nodeId) {
-        var works = new ArrayList<CsiWork>();
+        var assignments = new ArrayList<CsiWork>();
         for (var volume : state.clusterVolumes().values()) {
             if (isAssigned(volume.getStep(), nodeId)) {
-                works.add(work(
+                assignments.add(work(
                                 state,
                                 volume,
                                 volume.getStep().getWorkId(),
@@ -49,18 +49,18 @@ public final class CsiAssignments {
             for (var attachment : volume.getAttachmentsList()) {
                 var step = attachment.getStep();
                 if (isAssigned(step, nodeId)) {
-                    works.add(work(state, volume, step.getWorkId(), step.getType())
+                    assignments.add(work(state, volume, step.getWorkId(), step.getType())
                             .setAttachment(attachment)
                             .build());
                 }
                 if (attachment.getNodeId().equals(nodeId)) {
                     var use = work(state, volume, attachment.getId(), CsiWork.Type.USE)
                             .setAttachment(attachment);
-                    works.add((attachment.hasStep() ? use.clearSecrets() : use).build());
+                    assignments.add((attachment.hasStep() ? use.clearSecrets() : use).build());
                 }
             }
         }
-        return works;
+        return assignments;
     }
 
     private static boolean isAssigned(CsiStep step, String nodeId) {

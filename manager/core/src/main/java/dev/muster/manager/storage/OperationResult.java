@@ -121,9 +121,9 @@ record OperationResult(
         if (task.getFence().getAutomatic()) {
             return operation.hasMaxLoss() && (Fences.isPending(task) || !TaskStates.stopRequested(task));
         }
-        var begun = Timestamps.instant(operation.getMeta().getCreatedAt());
+        var startedAt = Timestamps.instant(operation.getMeta().getCreatedAt());
         return task.hasFence()
-                && !Timestamps.instant(task.getFence().getSince()).isBefore(begun);
+                && !Timestamps.instant(task.getFence().getSince()).isBefore(startedAt);
     }
 
     private boolean staysAtHome(Volume volume) {

@@ -138,7 +138,7 @@ class ManagersTest {
     }
 
     @Test
-    void aClusterThatIsBegunAnewHasAllAndEndsTheOldOne() {
+    void aClusterThatIsStartedAnewHasAllAndEndsTheOldOne() {
         var first = managers.found();
         var second = managers.join("m2", first);
         var third = managers.join("m3", first);

@@ -319,10 +319,10 @@ class ClusterObjectsTest {
         var shown = update(ClusterSpec.newBuilder().setCaForceRotate(1));
         assertThat(shown.getRootCa().hasRotation()).isTrue();
         assertThat(shown.getRootCa().getRotation().getKeyPem()).isEmpty();
-        var begun = rotation();
+        var first = rotation();
 
         update(ClusterSpec.newBuilder().setCaForceRotate(1).setTaskHistoryLimit(2));
-        assertThat(rotation()).as("another setting begins no other one").isEqualTo(begun);
+        assertThat(rotation()).as("another setting begins no other one").isEqualTo(first);
     }
 
     private RootRotation rotation() {

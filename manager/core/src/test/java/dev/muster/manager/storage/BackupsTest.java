@@ -188,12 +188,12 @@ class BackupsTest {
                 .contains("which is removed")
                 .endsWith("muster volume restore data");
 
-        var begun = cluster.calls.restore(
+        var response = cluster.calls.restore(
                 RestoreVolumeRequest.newBuilder().setMissing(true).build());
         cluster.succeed();
-        assertThat(begun.getOperationsList()).map(StorageOperations::names).containsExactly(List.of("data", "wal"));
+        assertThat(response.getOperationsList()).map(StorageOperations::names).containsExactly(List.of("data", "wal"));
         assertThat(cluster.task("db").getNodeId())
-                .isEqualTo(begun.getOperations(0).getTo());
+                .isEqualTo(response.getOperations(0).getTo());
     }
 
     @Test

@@ -44,10 +44,10 @@ class CopyGapsTest {
         cluster.run(Duration.ofHours(1));
         cluster.succeed();
 
-        var begun = cluster.calls.restore(
+        var response = cluster.calls.restore(
                 RestoreVolumeRequest.newBuilder().setName("data").build());
 
-        assertThat(begun.getOperationsList()).map(StorageOperations::names).containsExactly(List.of("data", "wal"));
+        assertThat(response.getOperationsList()).map(StorageOperations::names).containsExactly(List.of("data", "wal"));
     }
 
     @ParameterizedTest

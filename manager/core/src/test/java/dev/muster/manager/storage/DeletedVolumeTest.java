@@ -120,14 +120,15 @@ class DeletedVolumeTest {
                 .hasMessageContainingAll("has the old copy of", "muster volume promote --force data");
         assertThatThrownBy(() -> cluster.calls.promote(PROMOTE)).hasMessageContainingAll("the old copy of", "--force");
 
-        var begun = cluster.calls.promote(FORCED);
+        var response = cluster.calls.promote(FORCED);
         cluster.succeed();
 
-        assertThat(begun.getWarningsList())
+        assertThat(response.getWarningsList())
                 .singleElement()
                 .asString()
                 .contains("gets the old copy of", "keeps its data for a day");
-        var operation = cluster.state().operations().get(begun.getOperations(0).getId());
+        var operation =
+                cluster.state().operations().get(response.getOperations(0).getId());
         assertThat(operation.getStep()).isEqualTo(StorageOperation.Step.DONE);
         assertThat(operation.getVolumes(0).getAside()).isNotEmpty().isEqualTo(aside);
         assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
@@ -152,11 +153,11 @@ class DeletedVolumeTest {
         delete(Duration.ofMinutes(3));
         cluster.deploy(database());
 
-        var begun = cluster.calls.restore(RESTORE.toBuilder()
+        var response = cluster.calls.restore(RESTORE.toBuilder()
                 .setAt(cluster.volume("data").getBackups(0).getAt())
                 .build());
 
-        assertThat(begun.getWarningsList()).anyMatch(warning -> warning.contains("does not get the old copy of"));
+        assertThat(response.getWarningsList()).anyMatch(warning -> warning.contains("does not get the old copy of"));
     }
 
     @Test
@@ -171,10 +172,11 @@ class DeletedVolumeTest {
 
         cluster.move("data", standby);
         cluster.succeed();
-        var begun = cluster.calls.promote(FORCED);
+        var response = cluster.calls.promote(FORCED);
         cluster.succeed();
 
-        var operation = cluster.state().operations().get(begun.getOperations(0).getId());
+        var operation =
+                cluster.state().operations().get(response.getOperations(0).getId());
         assertThat(operation.getStep()).isEqualTo(StorageOperation.Step.DONE);
         assertThat(operation.getVolumesList())
                 .singleElement()

@@ -56,16 +56,16 @@ class LostHomeRecoveryTest {
                         RestoreVolumeRequest.newBuilder().setName("data").build()))
                 .hasMessageContainingAll("newer than its backups", "muster volume promote data");
 
-        var begun = cluster.calls.restore(MISSING);
+        var response = cluster.calls.restore(MISSING);
         cluster.succeed();
 
-        assertThat(begun.getWarningsList())
+        assertThat(response.getWarningsList())
                 .hasSize(2)
                 .last()
                 .asString()
                 .contains("gets the standby copy of", "loses what was written after");
-        assertThat(stored(begun).getType()).isEqualTo(StorageOperation.Type.PROMOTE);
-        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(stored(response).getType()).isEqualTo(StorageOperation.Type.PROMOTE);
+        assertThat(stored(response).getStep()).isEqualTo(StorageOperation.Step.DONE);
         assertThat(cluster.task("db").getNodeId()).isEqualTo(standby);
     }
 
@@ -103,11 +103,11 @@ class LostHomeRecoveryTest {
         cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
         assertThat(cluster.state().volumes()).containsKey("data@" + home);
 
-        var begun = cluster.calls.promote(PROMOTE);
+        var response = cluster.calls.promote(PROMOTE);
         cluster.succeed();
 
-        assertThat(stored(begun).getStep()).isEqualTo(StorageOperation.Step.DONE);
-        assertThat(cluster.task("db").getNodeId()).isEqualTo(stored(begun).getTo());
+        assertThat(stored(response).getStep()).isEqualTo(StorageOperation.Step.DONE);
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(stored(response).getTo());
     }
 
     @Test
@@ -153,11 +153,11 @@ class LostHomeRecoveryTest {
         var aside = cluster.volume("data").getOldCopy().getAside();
         assertThat(cluster.task("db").getStatus().getErr()).contains("the old copy of", "muster volume promote data");
 
-        var begun = cluster.calls.restore(MISSING);
+        var response = cluster.calls.restore(MISSING);
         cluster.succeed();
 
-        assertThat(begun.getWarningsList()).hasSize(2).last().asString().contains("gets the old copy of");
-        assertThat(stored(begun).getVolumes(0).getAside()).isNotEmpty().isEqualTo(aside);
+        assertThat(response.getWarningsList()).hasSize(2).last().asString().contains("gets the old copy of");
+        assertThat(stored(response).getVolumes(0).getAside()).isNotEmpty().isEqualTo(aside);
         assertThat(cluster.task("db").getNodeId()).isEqualTo(home);
         assertThat(cluster.volume("data").hasOldCopy()).isFalse();
     }
@@ -174,10 +174,10 @@ class LostHomeRecoveryTest {
         cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
         cluster.simulation.nodeState(standby, NodeState.NODE_DOWN);
 
-        var begun = cluster.calls.restore(MISSING);
+        var response = cluster.calls.restore(MISSING);
         cluster.succeed();
 
-        assertThat(begun.getWarningsList())
+        assertThat(response.getWarningsList())
                 .satisfiesExactly(
                         running -> assertThat(running).contains("db may still run on"),
                         first -> assertThat(first).contains("gets the old copy of"),
@@ -206,10 +206,10 @@ class LostHomeRecoveryTest {
         cluster.succeed();
         cluster.simulation.nodeState(cluster.task("db").getNodeId(), NodeState.NODE_DOWN);
 
-        var begun = cluster.calls.promote(PROMOTE);
+        var response = cluster.calls.promote(PROMOTE);
         cluster.succeed();
 
-        assertThat(stored(begun).getError())
+        assertThat(stored(response).getError())
                 .contains("the data is in place", "service db still waits", "muster volume restore files");
     }
 
@@ -249,10 +249,11 @@ class LostHomeRecoveryTest {
         var standby = cluster.volume("data").getStandby();
         cluster.simulation.nodeState(standby.getNodeId(), NodeState.NODE_DOWN);
 
-        var begun = cluster.calls.restore(MISSING);
+        var response = cluster.calls.restore(MISSING);
         cluster.succeed();
 
-        assertThat(begun.getWarningsList()).anyMatch(warning -> warning.contains("does not get the standby copy of"));
+        assertThat(response.getWarningsList())
+                .anyMatch(warning -> warning.contains("does not get the standby copy of"));
         assertThat(cluster.work(standby.getNodeId())).singleElement().satisfies(work -> {
             assertThat(work.getRetire().getSetAside()).isTrue();
             assertThat(work.getVolumes(0).getDirectory()).isEqualTo(standby.getDirectory());
@@ -263,13 +264,13 @@ class LostHomeRecoveryTest {
     void aHomeThatReturnsEndsItsReplacementAndKeepsItsTask() {
         lose("1h");
         var task = cluster.task("db").getId();
-        var begun = cluster.calls.restore(MISSING);
+        var response = cluster.calls.restore(MISSING);
         cluster.run(Duration.ofSeconds(1));
 
         cluster.simulation.nodeState(home, NodeState.NODE_READY);
         cluster.succeed();
 
-        assertThat(stored(begun).getError()).isEqualTo(home + " is back with newer data, so nothing was replaced");
+        assertThat(stored(response).getError()).isEqualTo(home + " is back with newer data, so nothing was replaced");
         assertThat(cluster.task("db"))
                 .matches(TaskStates::runs)
                 .extracting(Task::getId)

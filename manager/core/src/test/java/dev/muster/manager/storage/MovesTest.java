@@ -104,12 +104,12 @@ class MovesTest {
         cluster.deploy(mounting(replicated("queue", 3), "q{{.Task.Slot}}", Map.of()));
         var from = cluster.task("app").getNodeId();
 
-        var begun = cluster.calls.moveAll(
+        var response = cluster.calls.moveAll(
                 MoveNodeVolumesRequest.newBuilder().setNode(from).build());
         cluster.succeed();
         cluster.succeed();
 
-        assertThat(begun.getOperationsList())
+        assertThat(response.getOperationsList())
                 .map(one -> String.join(" ", StorageOperations.names(one)))
                 .satisfiesExactly(
                         names -> assertThat(names).isEqualTo("data files"),

@@ -141,9 +141,9 @@ final class SimulatedHost {
     /** One second of the node. Any fault can come between the end of a work and its report. */
     void work(SimulatedDisks disks, RandomGenerator random) {
         report();
-        var works = StorageAssignments.of(simulation.state(), node);
-        results.keySet().retainAll(works.stream().map(StorageWork::getId).toList());
-        for (var work : works) {
+        var assignments = StorageAssignments.of(simulation.state(), node);
+        results.keySet().retainAll(assignments.stream().map(StorageWork::getId).toList());
+        for (var work : assignments) {
             if (!work.hasSend() && !results.containsKey(work.getId()) && random.nextBoolean()) {
                 new SimulatedWork(disks, this, work, simulation.now())
                         .run()

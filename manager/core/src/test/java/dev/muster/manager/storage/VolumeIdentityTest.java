@@ -96,11 +96,14 @@ class VolumeIdentityTest {
         return PromoteVolumeRequest.newBuilder().setName(VOLUME);
     }
 
-    private StorageOperation.Step finish(StorageResponse begun) {
-        disks.announce(begun, new BitSet());
+    private StorageOperation.Step finish(StorageResponse response) {
+        disks.announce(response, new BitSet());
         disks.promised(VOLUME).clear();
         pass();
-        return cluster.state().operations().get(begun.getOperations(0).getId()).getStep();
+        return cluster.state()
+                .operations()
+                .get(response.getOperations(0).getId())
+                .getStep();
     }
 
     @Test

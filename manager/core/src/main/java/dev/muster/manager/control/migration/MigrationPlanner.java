@@ -59,14 +59,14 @@ record MigrationPlanner(
         var tasks = swarm.getTasksList().stream().collect(Collectors.groupingBy(Task::getServiceId));
         var planned = new TreeMap<String, GroupPlanner.Planned>();
         SwarmGroups.of(withoutFinished(response)).forEach((name, services) -> {
-            var begun = begun(name, services);
-            if (begun.isEmpty()) {
+            var underWay = underWay(name, services);
+            if (underWay.isEmpty()) {
                 var group = planner().plan(name, services, tasks);
                 planned.put(name, group);
                 response.addGroups(group.plan());
             } else {
-                begun.forEach(migration -> response.addGroups(gone(migration)));
-                var moved = begun.stream()
+                underWay.forEach(migration -> response.addGroups(gone(migration)));
+                var moved = underWay.stream()
                         .flatMap(migration -> migration.getServicesList().stream())
                         .map(MigratedService::getSwarmId)
                         .collect(Collectors.toSet());
@@ -74,7 +74,7 @@ record MigrationPlanner(
                         .filter(service -> !moved.contains(service.getId()))
                         .forEach(service -> response.addNotes(
                                 "service " + Names.of(service) + " was created in the swarm after its group "
-                                        + begun.getFirst().getId()
+                                        + underWay.getFirst().getId()
                                         + " had left. Deploy it with muster, and remove it with docker"));
             }
         });
@@ -123,7 +123,7 @@ record MigrationPlanner(
         return new GroupPlanner(clusters, dockers, request, random);
     }
 
-    private List<Migration> begun(String name, List<Service> services) {
+    private List<Migration> underWay(String name, List<Service> services) {
         var ids = services.stream().map(Service::getId).collect(Collectors.toSet());
         return Migrations.open(clusters.state()).stream()
                 .filter(migration -> migration.getStep() != Migration.Step.RETURNED)

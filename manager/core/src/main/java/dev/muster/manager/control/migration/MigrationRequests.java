@@ -83,10 +83,10 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
 
     /** What the return undoes. Refuses a return that cannot work. */
     private List<String> discarded(ClusterState state, Migration group, boolean allowed) {
-        var way = new ReturnToSwarm(state, group);
-        var changes = new ArrayList<>(way.changes());
+        var toSwarm = new ReturnToSwarm(state, group);
+        var changes = new ArrayList<>(toSwarm.changes());
         if (group.getStarted()) {
-            way.requirePossible();
+            toSwarm.requirePossible();
         }
         if (group.getStep() == Step.MOVED) {
             var hosts = new SwarmHosts(nodes, state, group.getHostsList());
@@ -102,7 +102,7 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
                     changes.add("service " + name + " was changed in the swarm");
                 }
             });
-            new DockerCheck(hosts, way.placed()).require();
+            new DockerCheck(hosts, toSwarm.placed()).require();
         }
         if (group.getStarted()) {
             group.getServicesList().stream()

@@ -141,9 +141,9 @@ public final class MigrationSteps {
                 var placed = new ReturnToSwarm(state, migration).placed();
                 new MigratedVolumes(hosts, placed).move(Direction.TO_DOCKER, true);
                 new DockerCheck(hosts, placed).require();
-                var way = new ReturnToSwarm(transactions.afterwards(), migration);
-                way.requirePossible();
-                way.awaitBackups();
+                var toSwarm = new ReturnToSwarm(transactions.afterwards(), migration);
+                toSwarm.requirePossible();
+                toSwarm.awaitBackups();
             }
             case STOPPING -> awaitRemoval(state, migration);
             case RETURNING_VOLUMES ->

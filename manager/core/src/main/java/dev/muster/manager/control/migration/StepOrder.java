@@ -98,12 +98,12 @@ final class StepOrder {
         if (!migration.getSecondWriter()) {
             next.clearWarning();
         }
-        var begun = next.setStep(step)
+        var started = next.setStep(step)
                 .setSince(Timestamps.of(services.changes().at()))
                 .clearWaiting()
                 .clearUnwatched()
                 .build();
-        services.changes().update(begun);
-        return begun;
+        services.changes().update(started);
+        return started;
     }
 }

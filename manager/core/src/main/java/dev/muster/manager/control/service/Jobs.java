@@ -41,9 +41,9 @@ final class Jobs {
                 next,
                 JobRun.newBuilder().setUser(changes.actor().map(Actor::getName).orElse("")),
                 changes.at());
-        var begun = next.build();
-        changes.update(begun);
-        return begun;
+        var started = next.build();
+        changes.update(started);
+        return started;
     }
 
     /** The job as clients see it. Docker's client would wait for the next run, but returns if an update is complete. */

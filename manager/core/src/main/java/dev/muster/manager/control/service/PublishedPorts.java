@@ -77,13 +77,13 @@ final class PublishedPorts {
             }
             var owners = port.getHostIp().isEmpty() ? Map.<String, Node>of() : state.nodesAt(port.getHostIp());
             var listeners = new TreeSet<String>();
-            boolean elsewhere = port.getHostIp().isEmpty();
+            boolean otherAddressIsFree = port.getHostIp().isEmpty();
             for (var node : withoutProxyAt(state, port)) {
                 // Another node does not have the address of this one.
                 if (owners.isEmpty() || owners.containsKey(node.getId())) {
                     for (var listener : HostListeners.displaced(node, port)) {
                         listeners.add(HostListeners.describe(node, listener));
-                        elsewhere &= !listener.getAddress().isEmpty();
+                        otherAddressIsFree &= !listener.getAddress().isEmpty();
                     }
                 }
             }
@@ -94,7 +94,7 @@ final class PublishedPorts {
                         + listeners.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                         + (listeners.size() > MAX_NAMED ? " and " + (listeners.size() - MAX_NAMED) + " more" : "")
                         + ". Choose another published port"
-                        + (elsewhere
+                        + (otherAddressIsFree
                                 ? ", publish it on one address (ADDRESS:" + port.getPublishedPort() + ":"
                                         + port.getTargetPort() + ")"
                                 : "")

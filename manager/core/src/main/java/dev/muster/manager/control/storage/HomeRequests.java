@@ -32,20 +32,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** The requests that say which data counts: to adopt what a node has, and to forget a volume. They destroy nothing. One thread. */
-record HomeRequests(NewOperations begun) {
+record HomeRequests(NewOperations operations) {
     void adopt(AdoptVolumeRequest request) {
-        var state = begun.state;
+        var state = operations.state;
         var nodeId = Lookup.node(state, request.getNode()).getId();
-        var volume = begun.finder.toAdopt(request.getName(), nodeId);
+        var volume = operations.finder.toAdopt(request.getName(), nodeId);
         var host = NodeName.of(state, nodeId);
         Operations.obstacle(state, nodeId).ifPresent(obstacle -> {
             throw refusal(volume, "cannot be adopted: " + obstacle);
         });
-        begun.requireHeard(volume, nodeId);
+        operations.requireHeard(volume, nodeId);
         if (!has(volume, nodeId)) {
             throw refusal(
                     volume,
-                    "cannot be adopted: " + host + " has no such volume, or cannot read it" + begun.advice(volume));
+                    "cannot be adopted: " + host + " has no such volume, or cannot read it"
+                            + operations.advice(volume));
         }
         if (SlotVolumes.isLeftBehind(state, volume) && volume.getHome().equals(nodeId)) {
             adopt(returned(volume, request.getForce()), nodeId, request.getForce());
@@ -66,14 +67,14 @@ record HomeRequests(NewOperations begun) {
 
     /** Gives a numbered replica the data back that it has left on a node. What it has now is left in the same way. */
     private Volume returned(Volume volume, boolean force) {
-        var state = begun.state;
+        var state = operations.state;
         var owner = VolumeOwner.parse(volume.getLeftBy());
         if (state.node(volume.getHome()).filter(NodeEligibility::takesTasks).isEmpty()) {
             throw refusal(volume, "cannot be adopted: " + volume.getHomeName() + " is not available for new tasks");
         }
         owner.record(state, volume.getName()).ifPresent(present -> {
-            begun.changes.update(owner.leave(state, present.toBuilder()).build());
-            begun.response.addWarnings(owner.text() + " returns to " + volume.getHomeName()
+            operations.changes.update(owner.leave(state, present.toBuilder()).build());
+            operations.response.addWarnings(owner.text() + " returns to " + volume.getHomeName()
                     + ". What it has written since stays on " + present.getHomeName());
             replace(
                     present,
@@ -86,35 +87,36 @@ record HomeRequests(NewOperations begun) {
     }
 
     private void replace(Volume volume, List<Task> users, boolean force) {
-        begun.requireStoppable(volume, users, force);
-        users.forEach(task -> begun.changes.update(Fences.replaced(begun.state, task, begun.changes.at())));
+        operations.requireStoppable(volume, users, force);
+        users.forEach(
+                task -> operations.changes.update(Fences.replaced(operations.state, task, operations.changes.at())));
     }
 
     private boolean has(Volume volume, String nodeId) {
-        return LegacyVolumes.reportsVersions(begun.state, nodeId)
+        return LegacyVolumes.reportsVersions(operations.state, nodeId)
                 ? found(volume, nodeId).hasVersion()
-                : begun.state.nodesWithVolume(volume.getName()).contains(nodeId);
+                : operations.state.nodesWithVolume(volume.getName()).contains(nodeId);
     }
 
     private ReportedVolume found(Volume volume, String nodeId) {
-        return begun.state.volumeIndex().reported(volume.getName(), nodeId);
+        return operations.state.volumeIndex().reported(volume.getName(), nodeId);
     }
 
     private boolean isSameData(Volume volume, String nodeId) {
         return volume.hasVersion()
                 ? DataCheck.of(volume.getVersion(), found(volume, nodeId)) == DataCheck.OK
                 : volume.getHome().equals(nodeId)
-                        || VolumeAdvice.rejoined(begun.state, volume).equals(Optional.of(nodeId));
+                        || VolumeAdvice.rejoined(operations.state, volume).equals(Optional.of(nodeId));
     }
 
     /** The other volumes of its tasks come along if the node has their newest data. Any other choice is the user's. */
     private void adopt(Volume volume, String nodeId, boolean force) {
-        var state = begun.state;
+        var state = operations.state;
         var volumes = new ArrayList<>(List.of(volume));
         if (!volume.getHome().equals(nodeId)) {
-            begun.finder.group(volume).names().stream()
+            operations.finder.group(volume).names().stream()
                     .filter(name -> !name.equals(volume.getName()))
-                    .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
+                    .flatMap(name -> operations.finder.on(name, volume.getHome()).stream())
                     .filter(other -> VolumeRecords.isSingle(other) && isSameData(other, nodeId))
                     .forEach(volumes::add);
             replace(
@@ -127,18 +129,18 @@ record HomeRequests(NewOperations begun) {
         var adopted = volumes.stream().map(one -> adopted(one, nodeId)).toList();
         if (state.node(nodeId).orElseThrow().getVolumeList().getReadOnly()) {
             // The next copy or move gives them a generation.
-            adopted.forEach(begun::store);
-            begun.response.addWarnings("the disk of " + NodeName.of(state, nodeId)
+            adopted.forEach(operations::store);
+            operations.response.addWarnings("the disk of " + NodeName.of(state, nodeId)
                     + " is read-only. Repair it, or run: muster volume move " + volume.getName());
         } else if (LegacyVolumes.reportsVersions(state, nodeId)) {
-            begun.begin(Operations.adoption(adopted, begun.random, begun.changes.at()), adopted);
+            operations.begin(Operations.adoption(adopted, operations.random, operations.changes.at()), adopted);
         } else {
-            adopted.forEach(begun::store);
+            adopted.forEach(operations::store);
         }
     }
 
     private Volume adopted(Volume volume, String nodeId) {
-        var state = begun.state;
+        var state = operations.state;
         var host = NodeName.of(state, nodeId);
         var own = state.volumes().get(VolumeRecords.ownId(volume.getName(), nodeId));
         if (own != null && VolumeRecords.isSingle(volume) && VolumeRecords.hasHome(own)) {
@@ -146,32 +148,33 @@ record HomeRequests(NewOperations begun) {
             if (!services.isEmpty()) {
                 throw refusal(volume, "on " + host + " has the data of another task, of " + Words.few(services));
             }
-            begun.changes.update(VolumeRecords.deleted(own.toBuilder()).build());
+            operations.changes.update(VolumeRecords.deleted(own.toBuilder()).build());
         }
         var next = volume.toBuilder();
         if (!isSameData(volume, nodeId)) {
             CopyList.markReplaced(next, found(volume, nodeId).getVersion());
-            begun.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
+            operations.response.addWarnings("volume " + volume.getName() + " now has the data on " + host
                     + ", and loses what that lacks" + keptCopies(volume));
         }
         boolean chosen = volume.getDivergence().getNodeId().equals(nodeId);
-        boolean staysOpen = volume.hasDivergence() && !chosen && begun.isUnusable(volume) && isSameData(volume, nodeId);
+        boolean staysOpen =
+                volume.hasDivergence() && !chosen && operations.isUnusable(volume) && isSameData(volume, nodeId);
         if (!chosen && !staysOpen) {
-            begun.warnOfDivergence(volume);
+            operations.warnOfDivergence(volume);
         }
         if (VolumeRecords.hasHome(volume) && !volume.getHome().equals(nodeId)) {
-            begun.response.addWarnings("volume " + volume.getName() + " now has its home on "
+            operations.response.addWarnings("volume " + volume.getName() + " now has its home on "
                     + (host.equals(volume.getHomeName()) ? "the new node " : "") + host
                     + (has(volume, volume.getHome()) ? ". What its former home has stays there" : ""));
         }
-        VolumeRecords.homed(state, next, nodeId, begun.changes.at());
+        VolumeRecords.homed(state, next, nodeId, operations.changes.at());
         return (staysOpen ? DivergedCopies.carryOver(volume, next) : next).build();
     }
 
     private String keptCopies(Volume volume) {
-        var newest = NewestCopy.of(begun.state, volume);
+        var newest = NewestCopy.of(operations.state, volume);
         return newest.standby()
-                        .map(copy -> ". " + DeletedVolumes.promotion(begun.state, volume, copy, false))
+                        .map(copy -> ". " + DeletedVolumes.promotion(operations.state, volume, copy, false))
                         .orElse("")
                 + newest.backup()
                         .map(_ -> ". " + DeletedVolumes.restore(newest))
@@ -179,11 +182,11 @@ record HomeRequests(NewOperations begun) {
     }
 
     void forget(ForgetVolumeRequest request) {
-        var state = begun.state;
-        var volume = begun.finder.toForget(request.getName());
+        var state = operations.state;
+        var volume = operations.finder.toForget(request.getName());
         requireIdle(volume);
         var rejoined = VolumeAdvice.rejoined(state, volume);
-        if (begun.isLost(volume) && rejoined.isPresent()) {
+        if (operations.isLost(volume) && rejoined.isPresent()) {
             var reach = HostAnswers.of(state, volume.getHome());
             if (reach.isAlive()) {
                 throw refusal(
@@ -193,10 +196,10 @@ record HomeRequests(NewOperations begun) {
             }
             adopt(volume, rejoined.get(), true);
         } else if (VolumeState.of(state, volume) instanceof VolumeState.Wrong) {
-            begun.response.addWarnings(
+            operations.response.addWarnings(
                     "volume " + volume.getName() + " goes on without its data, so its tasks start with what "
                             + volume.getHomeName() + " has" + keptCopies(volume));
-            begun.changes.update(VolumeRecords.deleted(volume.toBuilder()).build());
+            operations.changes.update(VolumeRecords.deleted(volume.toBuilder()).build());
         } else {
             drop(volume);
         }
@@ -204,16 +207,16 @@ record HomeRequests(NewOperations begun) {
 
     /** For a user who has yet to decide. */
     void explainForget(ForgetVolumeRequest request) {
-        var volume = begun.finder.toForget(request.getName());
+        var volume = operations.finder.toForget(request.getName());
         if (VolumeRecords.hasHome(volume)) {
-            begun.response.addWarnings("tasks no longer wait for the data of volume " + volume.getName() + " on "
+            operations.response.addWarnings("tasks no longer wait for the data of volume " + volume.getName() + " on "
                     + volume.getHomeName() + ". It is not deleted, but they may start with other data, or with none");
         }
     }
 
     private void drop(Volume volume) {
-        var state = begun.state;
-        boolean lost = begun.isLost(volume);
+        var state = operations.state;
+        boolean lost = operations.isLost(volume);
         var newest = NewestCopy.of(state, volume);
         if (CopyList.existing(state, volume.getName(), volume.getStandby()).isPresent()
                 && (volume.getPolicy().hasStandby() || lost)) {
@@ -228,27 +231,27 @@ record HomeRequests(NewOperations begun) {
         }
         for (var copy : CopyList.existing(state, volume)) {
             if (lost || copy.getReplaced()) {
-                begun.response.addWarnings(
+                operations.response.addWarnings(
                         "volume " + volume.getName() + " loses access to " + CopyList.text(state, copy)
                                 + ", which stays there for up to a day, in volumes/.storage/aside");
             }
         }
         if (newest.backup().isPresent()) {
-            begun.response.addWarnings(
+            operations.response.addWarnings(
                     lost
                             ? "unless a node has volume " + volume.getName()
                                     + ", its tasks now start with an empty one. " + DeletedVolumes.restore(newest)
                             : "the backups of volume " + volume.getId()
                                     + " stay at the target, but `muster backup ls` will not list them");
         }
-        Operations.retireStandby(state, volume.toBuilder(), true, begun.changes, begun.random);
-        begun.changes.delete(volume);
+        Operations.retireStandby(state, volume.toBuilder(), true, operations.changes, operations.random);
+        operations.changes.delete(volume);
     }
 
     private void requireIdle(Volume volume) {
-        Operations.active(begun.state).stream()
+        Operations.active(operations.state).stream()
                 .filter(one ->
                         one.getType() != StorageOperation.Type.RETIRE && one.getType() != StorageOperation.Type.PRUNE)
-                .forEach(one -> begun.requireUntouched(volume, one));
+                .forEach(one -> operations.requireUntouched(volume, one));
     }
 }

@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The requests that put a standby copy or an old copy in a volume's place. One thread. */
-record Promotions(NewOperations begun) {
+record Promotions(NewOperations operations) {
     void promote(PromoteVolumeRequest request) {
-        var state = begun.state;
-        var volume = begun.finder.recorded(request.getName());
-        var replacement = new Replacement(begun);
+        var state = operations.state;
+        var volume = operations.finder.recorded(request.getName());
+        var replacement = new Replacement(operations);
         replacement.requireNotRejoined(volume, request.getForce(), "--force");
         var named = chosen(request, volume);
         var to = named.standbyNode();
-        boolean homeWorks = VolumeRecords.hasHome(volume) && !begun.isUnusable(volume);
+        boolean homeWorks = VolumeRecords.hasHome(volume) && !operations.isUnusable(volume);
         if (to.isEmpty()) {
             throw refusal(volume, withoutCopy(request, volume, homeWorks));
         }
-        var group = begun.finder.group(volume);
+        var group = operations.finder.group(volume);
         var copies = Stream.concat(group.records(state).stream(), Stream.of(volume))
                 .distinct()
-                .filter(other ->
-                        other.getHome().equals(volume.getHome()) && begun.isUnusable(other) == begun.isUnusable(volume))
+                .filter(other -> other.getHome().equals(volume.getHome())
+                        && operations.isUnusable(other) == operations.isUnusable(volume))
                 .map(other -> chosen(request, other))
                 .filter(other -> other.standbyNode().equals(to))
                 .filter(other -> other.volume().getId().equals(volume.getId()) || comesAlong(request, other, named))
@@ -49,7 +49,7 @@ record Promotions(NewOperations begun) {
                                 + ". First move them all to the node of its old copy: muster volume move "
                                 + volume.getName() + " " + NodeName.of(state, to));
             }
-            begun.destination(
+            operations.destination(
                     volume, group, copies.stream().map(NewestCopy::volume).toList(), to);
         }
         begin(group, copies, to, request.getForce());
@@ -58,8 +58,8 @@ record Promotions(NewOperations begun) {
 
     /** Another volume needs its own decision if newer data may come back which the user has not given up with the named one. */
     private boolean comesAlong(PromoteVolumeRequest request, NewestCopy other, NewestCopy named) {
-        return !other.isBetterElsewhere()
-                && (!begun.isUnusable(other.volume())
+        return !other.isBetterOnOtherNode()
+                && (!operations.isUnusable(other.volume())
                         || other.away().isEmpty()
                         || named.away().isPresent())
                 && (request.getForce() || !mayHaveNewer(other));
@@ -69,11 +69,11 @@ record Promotions(NewOperations begun) {
     private NewestCopy chosen(PromoteVolumeRequest request, Volume volume) {
         return request.hasAt()
                 ? NewestCopy.among(
-                        begun.state,
+                        operations.state,
                         volume,
                         copy -> (copy.getReplaced() || !copy.getAside().isEmpty())
                                 && copy.getAt().getSeconds() == request.getAt().getSeconds())
-                : NewestCopy.toBringBack(begun.state, volume);
+                : NewestCopy.toBringBack(operations.state, volume);
     }
 
     private String withoutCopy(PromoteVolumeRequest request, Volume volume, boolean homeWorks) {
@@ -81,18 +81,18 @@ record Promotions(NewOperations begun) {
             return "has no old copy of " + StorageOperations.time(request.getAt())
                     + ": `muster backup status` lists its copies";
         }
-        return homeWorks && NewestCopy.of(begun.state, volume).standby().isPresent()
+        return homeWorks && NewestCopy.of(operations.state, volume).standby().isPresent()
                 ? "is on " + volume.getHomeName()
                         + ", which is not down. A promotion would lose the newest writes: use `muster volume move`"
-                : "has no standby copy" + begun.advice(volume);
+                : "has no standby copy" + operations.advice(volume);
     }
 
     private void requireNewest(PromoteVolumeRequest request, NewestCopy copy, VolumeGroup group) {
         var volume = copy.volume();
-        if (VolumeRecords.hasHome(volume) && (!begun.isUnusable(volume) || request.hasAt())) {
+        if (VolumeRecords.hasHome(volume) && (!operations.isUnusable(volume) || request.hasAt())) {
             throw refusal(
                     volume,
-                    "is on " + volume.getHomeName() + (begun.isLost(volume) ? "" : ", which is not down")
+                    "is on " + volume.getHomeName() + (operations.isLost(volume) ? "" : ", which is not down")
                             + ". To replace its current data with " + copy.standbyText() + ", add --force");
         }
         if (!copy.isStandby()) {
@@ -100,25 +100,26 @@ record Promotions(NewOperations begun) {
                     volume,
                     "has " + copy.backupText() + ", which is newer than " + copy.standbyText()
                             + ": muster volume restore "
-                            + (group.names().size() > 1 && begun.isLost(volume) ? "--missing" : volume.getName())
+                            + (group.names().size() > 1 && operations.isLost(volume) ? "--missing" : volume.getName())
                             + ". To use the standby copy anyway, add --force");
         }
         if (mayHaveNewer(copy)) {
             throw refusal(
                     volume,
                     "may have newer data than " + copy.standbyText() + ", so a promotion needs --force"
-                            + begun.advice(volume));
+                            + operations.advice(volume));
         }
     }
 
     private boolean mayHaveNewer(NewestCopy copy) {
-        return begun.isUnusable(copy.volume()) && !begun.isLost(copy.volume()) && !copy.isNewerThanHome();
+        return operations.isUnusable(copy.volume()) && !operations.isLost(copy.volume()) && !copy.isNewerThanHome();
     }
 
     void begin(VolumeGroup group, List<NewestCopy> copies, String to, boolean force) {
         var volumes = copies.stream().map(NewestCopy::volume).toList();
         var chosen = copies.stream().map(copy -> copy.standby().orElseThrow()).toList();
-        var operation = begun.of(StorageOperation.Type.PROMOTE, volumes, to)
+        var operation = operations
+                .of(StorageOperation.Type.PROMOTE, volumes, to)
                 .setDataAt(chosen.stream()
                         .map(StandbyCopy::getAt)
                         .min(Comparator.comparing(Timestamps::instant))
@@ -126,13 +127,13 @@ record Promotions(NewOperations begun) {
         for (int i = 0; i < chosen.size(); i++) {
             operation.getVolumesBuilder(i).setAside(chosen.get(i).getAside());
         }
-        begun.beginReplacement(
+        operations.beginReplacement(
                 operation,
                 volumes,
                 force,
                 volume -> volume.getDivergence().getNodeId().equals(to));
-        copies.forEach(copy -> new Replacement(begun)
+        copies.forEach(copy -> new Replacement(operations)
                 .warnOfLoss(copy.volume(), copy.standbyText(), copy.standby().map(StandbyCopy::getAt)));
-        begun.warnOfGaps(group, volumes);
+        operations.warnOfGaps(group, volumes);
     }
 }

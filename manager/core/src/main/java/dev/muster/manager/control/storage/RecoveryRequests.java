@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The requests to restore volumes. Each takes the {@link NewestCopy} unless
  * the user has chosen another, and says what is lost. One thread.
  */
-record RecoveryRequests(NewOperations begun) {
+record RecoveryRequests(NewOperations operations) {
 
     /** Says which volumes depend on a node that a new leader has not heard from yet: their home, or else that of a copy. */
     static Stream<String> undecided(ClusterState state) {
@@ -47,23 +47,23 @@ record RecoveryRequests(NewOperations begun) {
 
     void restore(RestoreVolumeRequest request) {
         if (request.getMissing()) {
-            undecided(begun.state).forEach(begun.response::addRefusals);
+            undecided(operations.state).forEach(operations.response::addRefusals);
             // The data of a home that is up may come back, so each of these needs its own decision.
-            begun.state.volumeIndex().explicit().values().stream()
+            operations.state.volumeIndex().explicit().values().stream()
                     .filter(volume -> !isMissing(volume))
-                    .flatMap(volume -> VolumeAdvice.of(begun.state, volume).stream())
-                    .forEach(advice -> begun.response.addRefusals(advice.line()));
-            begun.each(
-                    begun.state.volumeIndex().explicit().values().stream()
+                    .flatMap(volume -> VolumeAdvice.of(operations.state, volume).stream())
+                    .forEach(advice -> operations.response.addRefusals(advice.line()));
+            operations.each(
+                    operations.state.volumeIndex().explicit().values().stream()
                             .filter(volume -> isMissing(volume)
-                                    && undecided(begun.state, volume).isEmpty())
+                                    && undecided(operations.state, volume).isEmpty())
                             .toList(),
                     volume -> bringBack(request, volume));
             return;
         }
-        begun.requireTarget();
-        var nodeId = begun.nodeId(request.getNode());
-        var source = begun.finder.toRestore(request.getName(), nodeId);
+        operations.requireTarget();
+        var nodeId = operations.nodeId(request.getNode());
+        var source = operations.finder.toRestore(request.getName(), nodeId);
         if (request.getNewName().isEmpty()) {
             restoreInPlace(request, source, nodeId);
         } else {
@@ -72,49 +72,51 @@ record RecoveryRequests(NewOperations begun) {
     }
 
     private boolean isMissing(Volume volume) {
-        return begun.isLost(volume)
-                || (begun.isOutOfReach(volume)
+        return operations.isLost(volume)
+                || (operations.isOutOfReach(volume)
                         && VolumeRecords.isSingle(volume)
                         && (hasBackups(volume)
-                                || NewestCopy.of(begun.state, volume).isUsableStandby()));
+                                || NewestCopy.of(operations.state, volume).isUsableStandby()));
     }
 
     private void restoreAsNew(RestoreVolumeRequest request, Volume source, String nodeId) {
-        var volume = begun.finder.fresh(request.getNewName());
-        var group = begun.finder.group(volume);
+        var volume = operations.finder.fresh(request.getNewName());
+        var group = operations.finder.group(volume);
         var beside = placeOfOthers(group)
                 .or(() -> Optional.of(source.getHome())
-                        .filter(id -> Operations.obstacle(begun.state, id).isEmpty()
+                        .filter(id -> Operations.obstacle(operations.state, id).isEmpty()
                                 && works(id)
-                                && VolumeRecords.missingOn(begun.state, id).isEmpty()))
+                                && VolumeRecords.missingOn(operations.state, id).isEmpty()))
                 .orElse("");
         NewOperations.requireSingle(volume, group);
         var operation = restoring(
                 request,
                 List.of(volume),
-                begun.destination(volume, group, List.of(volume), nodeId.isEmpty() ? beside : nodeId));
+                operations.destination(volume, group, List.of(volume), nodeId.isEmpty() ? beside : nodeId));
         operation
                 .getVolumesBuilder(0)
                 .setSeries(source.getId())
                 .clearReplaced()
                 .addAllReplaced(request.hasAt() ? List.of() : NewestCopy.passedOver(source));
-        begun.begin(operation, List.of(volume));
-        CopyGap.nested(begun.finder.group(source), source.getName())
-                .forEach(name -> begun.response.addWarnings("volume " + name + " is mounted inside " + source.getName()
-                        + ", and has backups of its own: restore it too"));
+        operations.begin(operation, List.of(volume));
+        CopyGap.nested(operations.finder.group(source), source.getName())
+                .forEach(name -> operations.response.addWarnings("volume " + name + " is mounted inside "
+                        + source.getName() + ", and has backups of its own: restore it too"));
     }
 
     private void restoreInPlace(RestoreVolumeRequest request, Volume volume, String nodeId) {
-        var group = begun.finder.group(volume);
-        var newest = NewestCopy.toBringBack(begun.state, volume);
+        var group = operations.finder.group(volume);
+        var newest = NewestCopy.toBringBack(operations.state, volume);
         boolean homeLives =
-                !NodeEligibility.unreachable(begun.state.node(volume.getHome())) && !begun.homeFails(volume);
-        new Replacement(begun).requireNotRejoined(volume, request.hasAt(), "--at");
+                !NodeEligibility.unreachable(operations.state.node(volume.getHome())) && !operations.homeFails(volume);
+        new Replacement(operations).requireNotRejoined(volume, request.hasAt(), "--at");
         if (!request.hasAt() && newest.isUsableStandby()) {
             throw refusal(
                     volume,
                     "has " + newest.standbyText() + ", which is newer than its backups: muster volume promote "
-                            + (begun.homeFails(volume) || (homeLives && !newest.isNewerThanHome()) ? "--force " : "")
+                            + (operations.homeFails(volume) || (homeLives && !newest.isNewerThanHome())
+                                    ? "--force "
+                                    : "")
                             + volume.getName()
                             + ". To use a backup anyway, specify its time with --at");
         }
@@ -130,26 +132,26 @@ record RecoveryRequests(NewOperations begun) {
                         "is used together with other volumes on " + volume.getHomeName()
                                 + ": restore it there, and move it afterwards");
             }
-            to = begun.destination(volume, group, volumes, to);
+            to = operations.destination(volume, group, volumes, to);
         }
         restore(request, group, volumes, to);
         if (to.equals(volume.getHome())
-                && VolumeState.of(begun.state, volume) instanceof VolumeState.Wrong(var check, var _)
+                && VolumeState.of(operations.state, volume) instanceof VolumeState.Wrong(var check, var _)
                 && check == DataCheck.MISSING) {
-            begun.response.addWarnings(
+            operations.response.addWarnings(
                     "if the disk of " + volume.getHomeName()
                             + " is mounted later, it hides the restored data. Move the volume to another node before you mount that disk");
         }
         warnOfUnrestored(request, group, volumes);
-        new Replacement(begun).bringCompanions(group, volume, to);
+        new Replacement(operations).bringCompanions(group, volume, to);
     }
 
     /** The volumes of one task are backed up together, so their data belongs together. */
     private void warnOfUnrestored(RestoreVolumeRequest request, VolumeGroup group, List<Volume> restored) {
-        for (var other : group.records(begun.state)) {
+        for (var other : group.records(operations.state)) {
             var backup = backup(request, other);
             if (backup.isPresent() && !restored.contains(other)) {
-                begun.response.addWarnings("volume " + other.getName()
+                operations.response.addWarnings("volume " + other.getName()
                         + " is used by the same tasks. Unless you have done so, restore it too: muster volume restore "
                         + (request.hasAt()
                                 ? "--at " + StorageOperations.time(backup.get().getAt()) + " "
@@ -163,20 +165,20 @@ record RecoveryRequests(NewOperations begun) {
     private List<Volume> withNested(RestoreVolumeRequest request, Volume volume, VolumeGroup group) {
         var volumes = new ArrayList<>(List.of(volume));
         for (var name : CopyGap.nested(group, volume.getName())) {
-            VolumeRecords.on(begun.state, name, volume.getHome())
+            VolumeRecords.on(operations.state, name, volume.getHome())
                     .filter(inner -> backup(request, inner).isPresent())
                     .ifPresentOrElse(
                             volumes::add,
-                            () -> begun.response.addWarnings("volume " + name + " is mounted inside " + volume.getName()
-                                    + " and has no such backup, so it is not restored"));
+                            () -> operations.response.addWarnings("volume " + name + " is mounted inside "
+                                    + volume.getName() + " and has no such backup, so it is not restored"));
         }
         return volumes;
     }
 
     /** Brings back a volume whose home is lost or failing, and those that its tasks use with it, each from its newest copy. */
     private void bringBack(RestoreVolumeRequest request, Volume volume) {
-        var group = begun.finder.group(volume);
-        new Replacement(begun).requireNotRejoined(volume, request.hasAt(), "--at");
+        var group = operations.finder.group(volume);
+        new Replacement(operations).requireNotRejoined(volume, request.hasAt(), "--at");
         if (!isPromoted(request, volume) && !hasBackups(volume)) {
             var reason = volume.hasStandby() && !request.hasAt()
                     ? "has no backup, and the node of its standby copy is lost too"
@@ -184,44 +186,44 @@ record RecoveryRequests(NewOperations begun) {
             if (!group.uses().isEmpty()) {
                 throw refusal(volume, reason + ". To start without its data: muster volume forget " + volume.getName());
             }
-            begun.response.addWarnings("volume " + volume.getId() + " " + reason + ", and no service uses it");
+            operations.response.addWarnings("volume " + volume.getId() + " " + reason + ", and no service uses it");
             return;
         }
         NewOperations.requireSingle(volume, group);
-        var lost = group.records(begun.state).stream()
-                .filter(other -> other.getHome().equals(volume.getHome()) && begun.isOutOfReach(other))
+        var lost = group.records(operations.state).stream()
+                .filter(other -> other.getHome().equals(volume.getHome()) && operations.isOutOfReach(other))
                 .toList();
-        lost.forEach(other -> new Replacement(begun).requireNotRejoined(other, request.hasAt(), "--at"));
+        lost.forEach(other -> new Replacement(operations).requireNotRejoined(other, request.hasAt(), "--at"));
         var promoted = lost.stream().filter(other -> isPromoted(request, other)).toList();
         var restored = lost.stream()
                 .filter(other -> !promoted.contains(other) && hasBackups(other))
                 .toList();
-        var nodeId = placeOfOthers(group).orElse(begun.nodeId(request.getNode()));
+        var nodeId = placeOfOthers(group).orElse(operations.nodeId(request.getNode()));
         for (var one : promoted) {
-            var newest = NewestCopy.of(begun.state, one);
+            var newest = NewestCopy.of(operations.state, one);
             if (!nodeId.isEmpty() && !nodeId.equals(newest.standbyNode())) {
                 throw refusal(
                         one,
-                        "would be restored on " + NodeName.of(begun.state, nodeId) + ", but its newest copy is "
+                        "would be restored on " + NodeName.of(operations.state, nodeId) + ", but its newest copy is "
                                 + newest.standbyText()
                                 + ": promote it and move it afterwards, or choose a backup with --at");
             }
             nodeId = newest.standbyNode();
         }
         if (!restored.isEmpty()) {
-            begun.requireTarget();
+            operations.requireTarget();
         }
-        var to = begun.destination(
+        var to = operations.destination(
                 volume,
                 group,
                 Stream.concat(promoted.stream(), restored.stream()).toList(),
                 nodeId);
         if (!promoted.isEmpty()) {
-            new Promotions(begun)
+            new Promotions(operations)
                     .begin(
                             group,
                             promoted.stream()
-                                    .map(one -> NewestCopy.of(begun.state, one))
+                                    .map(one -> NewestCopy.of(operations.state, one))
                                     .toList(),
                             to,
                             request.getForce());
@@ -229,16 +231,17 @@ record RecoveryRequests(NewOperations begun) {
         if (!restored.isEmpty()) {
             restore(request, group, restored, to);
         }
-        new Replacement(begun).bringCompanions(group, volume, to);
+        new Replacement(operations).bringCompanions(group, volume, to);
         if (group.uses().isEmpty()) {
-            begun.response.addWarnings("volume " + volume.getName() + " comes back on " + NodeName.of(begun.state, to)
-                    + ", although no service uses it. If you do not need it, run this there afterwards: muster volume rm "
-                    + volume.getName());
+            operations.response.addWarnings(
+                    "volume " + volume.getName() + " comes back on " + NodeName.of(operations.state, to)
+                            + ", although no service uses it. If you do not need it, run this there afterwards: muster volume rm "
+                            + volume.getName());
         }
     }
 
     private boolean isPromoted(RestoreVolumeRequest request, Volume volume) {
-        return !request.hasAt() && NewestCopy.of(begun.state, volume).isUsableStandby();
+        return !request.hasAt() && NewestCopy.of(operations.state, volume).isUsableStandby();
     }
 
     /** The state may be older than the first backup of a volume. */
@@ -247,7 +250,7 @@ record RecoveryRequests(NewOperations begun) {
     }
 
     private void restore(RestoreVolumeRequest request, VolumeGroup group, List<Volume> volumes, String to) {
-        begun.beginReplacement(
+        operations.beginReplacement(
                 restoring(request, volumes, to),
                 volumes,
                 request.getForce(),
@@ -255,11 +258,11 @@ record RecoveryRequests(NewOperations begun) {
                         .filter(one -> one.getAt().equals(volume.getDivergence().getBackupAt()))
                         .isPresent());
         for (var volume : volumes) {
-            var newest = NewestCopy.toBringBack(begun.state, volume);
+            var newest = NewestCopy.toBringBack(operations.state, volume);
             var backup = backup(request, volume);
             if (VolumeRecords.hasHome(volume)) {
                 // The target may have backups that the record does not list.
-                new Replacement(begun)
+                new Replacement(operations)
                         .warnOfLoss(
                                 volume,
                                 backup.map(one -> "a backup of " + StorageOperations.time(one.getAt())
@@ -267,13 +270,15 @@ record RecoveryRequests(NewOperations begun) {
                                         .orElse("a backup"),
                                 backup.map(VolumeBackup::getAt));
             }
-            if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !begun.isLost(volume))) {
-                begun.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
+            if (newest.standby().isPresent() && (request.hasAt() || newest.isStandby() || !operations.isLost(volume))) {
+                operations.response.addWarnings("volume " + volume.getName() + " does not get " + newest.standbyText()
                         + ", which is kept there for a day");
             }
-            backup.map(VolumeBackup::getWarning).filter(text -> !text.isEmpty()).ifPresent(begun.response::addWarnings);
+            backup.map(VolumeBackup::getWarning)
+                    .filter(text -> !text.isEmpty())
+                    .ifPresent(operations.response::addWarnings);
         }
-        begun.warnOfGaps(group, volumes);
+        operations.warnOfGaps(group, volumes);
     }
 
     /** The newest listed backup that the request allows. A time in whole seconds includes that second. */
@@ -286,7 +291,7 @@ record RecoveryRequests(NewOperations begun) {
     }
 
     private StorageOperation.Builder restoring(RestoreVolumeRequest request, List<Volume> volumes, String to) {
-        var operation = begun.of(StorageOperation.Type.RESTORE, volumes, to);
+        var operation = operations.of(StorageOperation.Type.RESTORE, volumes, to);
         if (request.hasAt()) {
             return operation.setNotAfter(request.getAt());
         }
@@ -298,14 +303,14 @@ record RecoveryRequests(NewOperations begun) {
 
     /** Where volumes of the group are that were brought back before. */
     private Optional<String> placeOfOthers(VolumeGroup group) {
-        return group.records(begun.state).stream()
+        return group.records(operations.state).stream()
                 .map(Volume::getHome)
                 .filter(this::works)
                 .findFirst();
     }
 
     private boolean works(String nodeId) {
-        var node = begun.state.node(nodeId);
+        var node = operations.state.node(nodeId);
         return !NodeEligibility.unreachable(node)
                 && NodeProblems.failedChecks(node.orElseThrow()).isEmpty();
     }

@@ -25,12 +25,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What restores and promotions have in common: they say what is lost, and look after the other volumes of the tasks. One thread. */
-record Replacement(NewOperations begun) {
+record Replacement(NewOperations operations) {
     /** @param chosen whether the user has given the flag that asks for an older copy */
     void requireNotRejoined(Volume volume, boolean chosen, String flag) {
-        begun.requireHeard(volume, "");
-        if (!chosen && VolumeAdvice.rejoined(begun.state, volume).isPresent()) {
-            var advice = VolumeAdvice.of(begun.state, volume).orElseThrow();
+        operations.requireHeard(volume, "");
+        if (!chosen && VolumeAdvice.rejoined(operations.state, volume).isPresent()) {
+            var advice = VolumeAdvice.of(operations.state, volume).orElseThrow();
             throw refusal(
                     volume,
                     advice.cause() + "; " + advice.ways().getFirst().line() + ". To use an older copy instead, add "
@@ -40,10 +40,10 @@ record Replacement(NewOperations begun) {
 
     /** The loss counts until now, because a home that is down may still take writes. */
     void warnOfLoss(Volume volume, String copy, Optional<Timestamp> copiedAt) {
-        var span = copiedAt.map(at -> Duration.between(Timestamps.instant(at), begun.changes.at()))
+        var span = copiedAt.map(at -> Duration.between(Timestamps.instant(at), operations.changes.at()))
                 .map(age -> " (" + LetterCase.lower(DurationText.rough(age)) + " until now)")
                 .orElse("");
-        var state = begun.state;
+        var state = operations.state;
         var kept = switch (VolumeState.of(state, volume)) {
             case VolumeState.Lost(var removed) -> removed ? "" : kept(volume, " after it returns");
             case VolumeState.Wrong(var check, var _) -> check == DataCheck.MISSING ? "" : kept(volume, "");
@@ -51,20 +51,20 @@ record Replacement(NewOperations begun) {
             case VolumeState.Deleted _ -> "";
             case VolumeState.Available _, VolumeState.Unconfirmed _, VolumeState.ReadOnly _ -> kept(volume, "");
         };
-        begun.response.addWarnings("volume " + volume.getName() + " gets " + copy
+        operations.response.addWarnings("volume " + volume.getName() + " gets " + copy
                 + ", and loses what was written after that" + span + kept);
-        if (begun.isUnusable(volume)) {
+        if (operations.isUnusable(volume)) {
             var newest = NewestCopy.of(state, volume);
             newest.away()
                     .filter(away -> !newest.standby().equals(Optional.of(away)))
-                    .ifPresent(away -> begun.response.addWarnings(
+                    .ifPresent(away -> operations.response.addWarnings(
                             "volume " + volume.getName() + " does not get " + CopyList.text(state, away)
                                     + (NodeEligibility.unreachable(state.node(away.getNodeId()))
                                             ? ", which is down"
                                             : ", which cannot use it")));
             newest.withEarlierState().stream()
                     .findFirst()
-                    .ifPresent(id -> begun.response.addWarnings("volume " + volume.getName()
+                    .ifPresent(id -> operations.response.addWarnings("volume " + volume.getName()
                             + " does not get its earlier state on " + NodeName.of(state, id) + ", which may be newer"));
         }
     }
@@ -74,7 +74,7 @@ record Replacement(NewOperations begun) {
     }
 
     private boolean isOnSameOutdatedDisk(String name, Volume outdated) {
-        var state = begun.state;
+        var state = operations.state;
         return VolumeState.of(state, outdated) instanceof VolumeState.Wrong(var check, var _)
                 && check == DataCheck.OLDER
                 && VolumeRecords.on(state, name, outdated.getHome())
@@ -84,14 +84,14 @@ record Replacement(NewOperations begun) {
 
     /** The other volumes of the tasks move along if their node can read them. Those on a lost node that have no copies start empty. */
     void bringCompanions(VolumeGroup group, Volume arriving, String to) {
-        var state = begun.state;
-        var taken = begun.response.getOperationsList().stream()
+        var state = operations.state;
+        var taken = operations.response.getOperationsList().stream()
                 .flatMap(one -> StorageOperations.names(one).stream())
                 .toList();
         var moving = new TreeMap<String, List<Volume>>();
         for (var name : group.names()) {
             if (!taken.contains(name) && isOnSameOutdatedDisk(name, arriving)) {
-                begun.response.addWarnings("volume " + name + " is on the same disk of " + arriving.getHomeName()
+                operations.response.addWarnings("volume " + name + " is on the same disk of " + arriving.getHomeName()
                         + " and has no newer copy, so it may be outdated too");
             }
             if (taken.contains(name) || arriving.getHome().equals(to)) {
@@ -99,27 +99,29 @@ record Replacement(NewOperations begun) {
             }
             var other = state.volumes().get(name);
             if (other != null && VolumeState.of(state, other).isReadable()) {
-                if (!other.getHome().equals(to) && !begun.isLost(arriving)) {
+                if (!other.getHome().equals(to) && !operations.isLost(arriving)) {
                     moving.computeIfAbsent(other.getHome(), _ -> new ArrayList<>())
                             .add(other);
                 }
             } else if (other == null
-                    ? begun.isOutOfReach(arriving)
+                    ? operations.isOutOfReach(arriving)
                             || !state.nodesWithVolume(name).contains(to)
                     : CopyList.isGivenUp(state, other)) {
-                begun.response.addWarnings("volume " + name + " is used by the same tasks and has no copy: it starts "
-                        + (state.nodesWithVolume(name).contains(to)
-                                ? "with what " + NodeName.of(state, to) + " has under that name"
-                                : "empty"));
-            } else if (other != null && begun.isLost(other)) {
-                begun.response.addWarnings(
+                operations.response.addWarnings(
+                        "volume " + name + " is used by the same tasks and has no copy: it starts "
+                                + (state.nodesWithVolume(name).contains(to)
+                                        ? "with what " + NodeName.of(state, to) + " has under that name"
+                                        : "empty"));
+            } else if (other != null && operations.isLost(other)) {
+                operations.response.addWarnings(
                         "volume " + name + " is used by the same tasks and stays behind, so they still cannot start"
-                                + begun.advice(other));
+                                + operations.advice(other));
             }
         }
         for (var volumes : moving.values()) {
-            begun.begin(
-                    begun.of(StorageOperation.Type.MOVE, volumes, begun.destination(arriving, group, volumes, to)),
+            operations.begin(
+                    operations.of(
+                            StorageOperation.Type.MOVE, volumes, operations.destination(arriving, group, volumes, to)),
                     volumes);
         }
     }

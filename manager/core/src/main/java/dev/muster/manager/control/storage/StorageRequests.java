@@ -30,46 +30,50 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The requests about volumes whose data is at hand: to back them up and move them, and to cancel an operation. One thread. */
-record StorageRequests(NewOperations begun) {
+record StorageRequests(NewOperations operations) {
 
     void backup(BackupVolumeRequest request) {
-        begun.requireTarget();
-        var volume = begun.finder.existing(request.getName(), begun.nodeId(request.getNode()));
+        operations.requireTarget();
+        var volume = operations.finder.existing(request.getName(), operations.nodeId(request.getNode()));
         requireHome(volume);
-        var group = begun.finder.group(volume);
+        var group = operations.finder.group(volume);
         var others = Stream.concat(
                 CopyGap.nested(group, volume.getName()).stream(),
-                group.records(begun.state).stream()
+                group.records(operations.state).stream()
                         .filter(Volume::hasBackupDueAt)
                         .map(Volume::getName));
         var volumes = Stream.concat(
                         Stream.of(volume),
                         others.distinct()
                                 .filter(name -> !name.equals(volume.getName()))
-                                .flatMap(name -> begun.finder.on(name, volume.getHome()).stream()))
+                                .flatMap(name -> operations.finder.on(name, volume.getHome()).stream()))
                 .toList();
-        begun.begin(Operations.backup(begun.state, volumes, begun.random, begun.changes.at()), volumes);
-        begun.warnOfGaps(group, volumes);
+        operations.begin(
+                Operations.backup(operations.state, volumes, operations.random, operations.changes.at()), volumes);
+        operations.warnOfGaps(group, volumes);
     }
 
     void move(MoveVolumeRequest request) {
-        move(begun.finder.existing(request.getName(), ""), begun.nodeId(request.getNode()), request.getForce());
+        move(
+                operations.finder.existing(request.getName(), ""),
+                operations.nodeId(request.getNode()),
+                request.getForce());
     }
 
     void moveAll(MoveNodeVolumesRequest request) {
-        var nodeId = Lookup.node(begun.state, request.getNode()).getId();
-        begun.each(begun.finder.boundTo(nodeId), volume -> move(volume, "", false));
+        var nodeId = Lookup.node(operations.state, request.getNode()).getId();
+        operations.each(operations.finder.boundTo(nodeId), volume -> move(volume, "", false));
     }
 
     /** Members leave the fullest nodes, each for a node with at least two fewer. They stop as the limit on planned stops allows. */
     void spread(SpreadVolumesRequest request) {
-        var service = Lookup.service(begun.state, request.getId());
+        var service = Lookup.service(operations.state, request.getId());
         var refusal = "service " + Names.of(service) + " cannot be rebalanced: ";
         if (!Members.haveLocalVolumes(service)) {
             throw ControlFailure.precondition(refusal
                     + "--move-volumes needs several replicas, each with a local volume that is named after its slot");
         }
-        var members = Members.byNode(begun.state, service);
+        var members = Members.byNode(operations.state, service);
         var counts = new HashMap<String, Integer>();
         members.forEach((node, tasks) -> counts.put(node, tasks.size()));
         var left = new ArrayList<>(
@@ -79,15 +83,17 @@ record StorageRequests(NewOperations begun) {
             var task = Collections.max(left, Comparator.comparingInt(one -> counts.getOrDefault(one.getNodeId(), 0)));
             left.remove(task);
             int here = counts.getOrDefault(task.getNodeId(), 0);
-            var volume = HomeVolumes.exclusive(service.getSpec(), begun.state.revision(task), task.getSlot()).stream()
-                    .flatMap(name -> begun.finder.on(name, task.getNodeId()).stream())
-                    .findFirst()
-                    .orElse(null);
+            var volume =
+                    HomeVolumes.exclusive(service.getSpec(), operations.state.revision(task), task.getSlot()).stream()
+                            .flatMap(name -> operations.finder.on(name, task.getNodeId()).stream())
+                            .findFirst()
+                            .orElse(null);
             if (here < 2 || volume == null) {
                 continue;
             }
-            var group = begun.finder.group(volume);
-            var to = begun.destinations
+            var group = operations.finder.group(volume);
+            var to = operations
+                    .destinations
                     .choose(group, group.names(), task.getNodeId())
                     .filter(node -> counts.getOrDefault(node, 0) + 2 <= here);
             if (to.isPresent()) {
@@ -95,11 +101,11 @@ record StorageRequests(NewOperations begun) {
                 counts.merge(task.getNodeId(), -1, Integer::sum);
                 counts.merge(to.get(), 1, Integer::sum);
             } else {
-                obstacle = begun.destinations.explain(group, group.names(), task.getNodeId());
+                obstacle = operations.destinations.explain(group, group.names(), task.getNodeId());
             }
         }
-        if (begun.response.getOperationsCount() == 0
-                && !Members.crowded(begun.state, service).isEmpty()) {
+        if (operations.response.getOperationsCount() == 0
+                && !Members.crowded(operations.state, service).isEmpty()) {
             throw ControlFailure.precondition(
                     refusal + (obstacle.isEmpty() ? "its members have no data that can move" : obstacle));
         }
@@ -107,12 +113,12 @@ record StorageRequests(NewOperations begun) {
 
     private void move(Volume volume, String nodeId, boolean force) {
         requireHome(volume);
-        var group = begun.finder.group(volume);
+        var group = operations.finder.group(volume);
         if (volume.getHome().equals(nodeId)) {
             throw refusal(volume, "is on " + volume.getHomeName() + " already");
         }
         var volumes = group.names().stream()
-                .flatMap(name -> begun.finder.on(name, volume.getHome()).stream())
+                .flatMap(name -> operations.finder.on(name, volume.getHome()).stream())
                 // What the node has of a volume with another home is outdated.
                 .filter(one -> one.hasMeta()
                         || VolumeRecords.isSingle(one)
@@ -131,35 +137,36 @@ record StorageRequests(NewOperations begun) {
                     volume,
                     "cannot be moved completely: " + String.join("; ", gaps)
                             + ". To leave that behind: muster volume move --force " + volume.getName()
-                            + (nodeId.isEmpty() ? "" : " " + NodeName.of(begun.state, nodeId)));
+                            + (nodeId.isEmpty() ? "" : " " + NodeName.of(operations.state, nodeId)));
         }
-        begun.begin(
-                begun.of(StorageOperation.Type.MOVE, volumes, begun.destination(volume, group, volumes, nodeId)),
+        operations.begin(
+                operations.of(
+                        StorageOperation.Type.MOVE, volumes, operations.destination(volume, group, volumes, nodeId)),
                 volumes);
-        begun.response.addAllWarnings(gaps);
+        operations.response.addAllWarnings(gaps);
     }
 
     void cancel(CancelStorageOperationRequest request) {
-        var found = Lookup.withPrefix(begun.state.operations(), request.getId());
+        var found = Lookup.withPrefix(operations.state.operations(), request.getId());
         if (found.size() != 1 || request.getId().isEmpty()) {
             throw ControlFailure.notFound("operation", request.getId());
         }
         var operation = found.iterator().next();
         if (StorageOperations.ended(operation) || OperationStep.irreversible(operation)) {
             throw ControlFailure.precondition(
-                    "the " + Operations.title(begun.state, operation) + " cannot be cancelled any more");
+                    "the " + Operations.title(operations.state, operation) + " cannot be cancelled any more");
         }
-        new OperationStep(begun.state, operation, begun.changes, begun.random).cancel();
-        begun.response.addOperations(operation);
+        new OperationStep(operations.state, operation, operations.changes, operations.random).cancel();
+        operations.response.addOperations(operation);
     }
 
     private void requireHome(Volume volume) {
-        Operations.obstacle(begun.state, volume.getHome()).ifPresent(obstacle -> {
+        Operations.obstacle(operations.state, volume.getHome()).ifPresent(obstacle -> {
             throw refusal(volume, "cannot be read: " + obstacle);
         });
-        if (!VolumeState.of(begun.state, volume).isReadable()) {
+        if (!VolumeState.of(operations.state, volume).isReadable()) {
             throw ControlFailure.precondition(
-                    VolumeAdvice.of(begun.state, volume).orElseThrow().line());
+                    VolumeAdvice.of(operations.state, volume).orElseThrow().line());
         }
     }
 }

@@ -81,7 +81,7 @@ final class VolumeFinder {
             return on(name, nodeId);
         }
         var recorded = Optional.ofNullable(state.volumes().get(name)).filter(VolumeRecords::hasHome);
-        if (recorded.isPresent() && !(recorded.get().getImplicit() && isUsedElsewhere(recorded.get()))) {
+        if (recorded.isPresent() && !(recorded.get().getImplicit() && isUsedOnOtherNode(recorded.get()))) {
             return recorded;
         }
         // Data beside that of its tasks is older.
@@ -103,7 +103,7 @@ final class VolumeFinder {
         return nodes.stream().findFirst().flatMap(id -> on(name, id));
     }
 
-    private boolean isUsedElsewhere(Volume volume) {
+    private boolean isUsedOnOtherNode(Volume volume) {
         var name = volume.getName();
         return usesOf(name).anyMatch(use -> !use.nodeId().equals(volume.getHome()) && has(name, use.nodeId()));
     }

@@ -158,22 +158,22 @@ public final class VolumeOperations {
     }
 
     public StorageResponse backup(BackupVolumeRequest request) {
-        return commit("BackupVolume", begun -> new StorageRequests(begun).backup(request));
+        return commit("BackupVolume", operations -> new StorageRequests(operations).backup(request));
     }
 
     public StorageResponse move(MoveVolumeRequest request) {
-        return commit("MoveVolume", begun -> new StorageRequests(begun).move(request));
+        return commit("MoveVolume", operations -> new StorageRequests(operations).move(request));
     }
 
     public StorageResponse moveAll(MoveNodeVolumesRequest request) {
-        Consumer<NewOperations> move = begun -> new StorageRequests(begun).moveAll(request);
+        Consumer<NewOperations> move = operations -> new StorageRequests(operations).moveAll(request);
         return request.getDryRun()
                 ? decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "MoveNodeVolumes"), move)
                 : commit("MoveNodeVolumes", move);
     }
 
     public StorageResponse spread(SpreadVolumesRequest request) {
-        return commit("SpreadVolumes", begun -> new StorageRequests(begun).spread(request));
+        return commit("SpreadVolumes", operations -> new StorageRequests(operations).spread(request));
     }
 
     public StorageResponse restore(RestoreVolumeRequest request) {
@@ -199,19 +199,19 @@ public final class VolumeOperations {
             case ADOPT -> decision(request.getAdopt());
             case FORGET ->
                 decision(request.getForget())
-                        .andThen(begun -> new HomeRequests(begun).explainForget(request.getForget()));
+                        .andThen(operations -> new HomeRequests(operations).explainForget(request.getForget()));
             case REQUEST_NOT_SET -> throw ControlFailure.invalid("the preview has no request");
         };
         return decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "PreviewStorage"), decision);
     }
 
     /** The target may have backups of a volume that has no record, but a mistyped name is likelier. */
-    private static void warnOfUnknown(NewOperations begun) {
-        begun.response.getOperationsList().stream()
+    private static void warnOfUnknown(NewOperations operations) {
+        operations.response.getOperationsList().stream()
                 .flatMap(Operations::volumeIds)
-                .filter(id -> !begun.state.volumes().containsKey(id))
+                .filter(id -> !operations.state.volumes().containsKey(id))
                 .toList()
-                .forEach(id -> begun.response.addWarnings("the cluster has no record of volume " + id
+                .forEach(id -> operations.response.addWarnings("the cluster has no record of volume " + id
                         + ", and knows no backup of it: check the name with `muster volume status`"));
     }
 
@@ -222,26 +222,26 @@ public final class VolumeOperations {
         } else if (request.getNewName().isEmpty()) {
             awaitNodes(request.getName(), request.getForce());
         }
-        return begun -> new RecoveryRequests(begun).restore(request);
+        return operations -> new RecoveryRequests(operations).restore(request);
     }
 
     private Consumer<NewOperations> decision(PromoteVolumeRequest request) {
         awaitNodes(request.getName(), request.getForce());
-        return begun -> new Promotions(begun).promote(request);
+        return operations -> new Promotions(operations).promote(request);
     }
 
     private Consumer<NewOperations> decision(AdoptVolumeRequest request) {
         awaitNodes(request.getName(), request.getForce());
-        return begun -> new HomeRequests(begun).adopt(request);
+        return operations -> new HomeRequests(operations).adopt(request);
     }
 
     private Consumer<NewOperations> decision(ForgetVolumeRequest request) {
         awaitNodes(request.getName(), false);
-        return begun -> new HomeRequests(begun).forget(request);
+        return operations -> new HomeRequests(operations).forget(request);
     }
 
     public StorageResponse cancel(CancelStorageOperationRequest request) {
-        return commit("CancelStorageOperation", begun -> new StorageRequests(begun).cancel(request));
+        return commit("CancelStorageOperation", operations -> new StorageRequests(operations).cancel(request));
     }
 
     private void awaitNodes(String volumeId, boolean force) {
@@ -271,8 +271,8 @@ public final class VolumeOperations {
     }
 
     private StorageResponse decide(ClusterState state, ChangeSetBuilder changes, Consumer<NewOperations> request) {
-        var begun = new NewOperations(state, changes, random);
-        request.accept(begun);
-        return begun.response.build();
+        var operations = new NewOperations(state, changes, random);
+        request.accept(operations);
+        return operations.response.build();
     }
 }

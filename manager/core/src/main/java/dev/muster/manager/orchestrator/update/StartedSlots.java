@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  * the service's {@link UpdateProgress}. A task's mark takes precedence over that list, unless the list names a later
  * task. Immutable.
  */
-record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant startedAt, Map<Slot, SlotProgress> begun) {
+record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant startedAt, Map<Slot, SlotProgress> bySlot) {
     static boolean isAbout(Service service) {
         return service.hasUpdateProgress() && service.getUpdateProgress().getRevision() == service.getRevision();
     }
@@ -62,18 +62,18 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
         var listed = new HashMap<Slot, SlotUpdate>();
         stored.getSlotsList()
                 .forEach(entry -> listed.put(new Slot(service.getId(), entry.getSlot(), entry.getNodeId()), entry));
-        var begun = new TreeMap<Slot, SlotProgress>();
+        var bySlot = new TreeMap<Slot, SlotProgress>();
         if (isAbout(service)) {
             slots.forEach((slot, tasks) -> reader.read(tasks, Optional.ofNullable(listed.get(slot)))
-                    .ifPresent(progress -> begun.put(slot, progress)));
+                    .ifPresent(progress -> bySlot.put(slot, progress)));
         }
         return new StartedSlots(
-                stored, settings, Timestamps.instant(service.getUpdateStatus().getStartedAt()), begun);
+                stored, settings, Timestamps.instant(service.getUpdateStatus().getStartedAt()), bySlot);
     }
 
     /** Whether the slot is under way, was done a moment ago, or failed: it is not to be begun again. */
     boolean has(SlotTasks slot, Instant now) {
-        var progress = begun.get(slot.slot());
+        var progress = bySlot.get(slot.slot());
         if (progress == null) {
             return false;
         }
@@ -92,13 +92,9 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
                         .anyMatch(TaskStates::up);
     }
 
-    Map<Slot, SlotProgress> bySlot() {
-        return begun;
-    }
-
     /** Tasks that failed since the update began, the last one last. */
     List<String> failures() {
-        return begun.values().stream()
+        return bySlot.values().stream()
                 .filter(progress -> progress.stage() == Stage.FAILED && settings.watchesFailures())
                 .filter(progress -> !progress.since().isBefore(startedAt))
                 .sorted(Comparator.comparing(SlotProgress::since))
@@ -139,7 +135,7 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
 
     /** When the next slot may start because a delay is over. */
     Optional<Instant> nextFree(Instant now) {
-        return begun.values().stream()
+        return bySlot.values().stream()
                 .filter(progress -> progress.stage() != Stage.WAITING)
                 .map(progress -> progress.since().plus(settings.delay()))
                 .filter(free -> free.isAfter(now))
@@ -148,7 +144,7 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
 
     /** When the next slot whose task has left may be begun again. */
     Optional<Instant> nextRetry(Instant now) {
-        return begun.values().stream()
+        return bySlot.values().stream()
                 .filter(progress -> progress.stage() == Stage.LEFT)
                 .map(progress -> progress.since().plus(settings.longestWatch()))
                 .filter(free -> free.isAfter(now))
@@ -157,14 +153,14 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
 
     /** Until when the most recently started task is monitored; empty if none has run. */
     Optional<Instant> watchedUntil() {
-        return begun.values().stream()
+        return bySlot.values().stream()
                 .filter(progress -> progress.stage() == Stage.RAN)
                 .map(progress -> progress.since().plus(settings.monitor()))
                 .max(Instant::compareTo);
     }
 
     private long count(Predicate<SlotProgress> which) {
-        return begun.values().stream().filter(which).count();
+        return bySlot.values().stream().filter(which).count();
     }
 
     /**

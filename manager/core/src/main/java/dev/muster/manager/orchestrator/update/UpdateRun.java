@@ -51,8 +51,7 @@ import java.util.random.RandomGenerator;
 final class UpdateRun {
     static final String ORIGIN = "update";
 
-    /** Slots begun in one pass. */
-    private static final int MAX_BEGUN = 200;
+    private static final int MAX_SLOTS_PER_PASS = 200;
 
     /** How soon to look again while another loop has tasks to create: their nodes may go instead. */
     private static final Duration REVIEW = Duration.ofSeconds(5);
@@ -97,7 +96,7 @@ final class UpdateRun {
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> {
                 int open = open(started, dirty).size();
                 if (open > 0) {
-                    yield write(begun(), StartedSlots.begin(state, service, open));
+                    yield write(inProgress(), StartedSlots.begin(state, service, open));
                 }
                 // For slots where a new task failed, and its replacement runs after all.
                 dirty.forEach(changes::retireOld);
@@ -106,7 +105,7 @@ final class UpdateRun {
         };
     }
 
-    private UpdateStatus begun() {
+    private UpdateStatus inProgress() {
         return UpdateStatus.newBuilder()
                 .setState(UpdateStatus.State.UPDATING)
                 .setStartedAt(Timestamps.of(now))
@@ -186,7 +185,7 @@ final class UpdateRun {
                 done &= isDone(slot, progress);
             } else if (slot.isAlive() && slot.living().stream().noneMatch(UpdateRun::hasRun)) {
                 done = false;
-                if (watched++ < MAX_BEGUN) {
+                if (watched++ < MAX_SLOTS_PER_PASS) {
                     watch(slot);
                 }
             }
@@ -280,23 +279,23 @@ final class UpdateRun {
         var left = open(started, dirty);
         var open = waits ? left.stream().filter(UpdateRun::isIdle).toList() : left;
         long busy = started.busy(now);
-        int begun = 0;
+        int count = 0;
         boolean repairs = !open.isEmpty() && isDown(open.getFirst()) && repairs(started, dirty);
-        while (begun < open.size()
-                && begun < MAX_BEGUN
-                && (settings.hasRoom(busy) || (repairs && isDown(open.get(begun))))) {
-            changes.begin(open.get(begun), service.getUpdateProgress().getRun());
-            begun++;
+        while (count < open.size()
+                && count < MAX_SLOTS_PER_PASS
+                && (settings.hasRoom(busy) || (repairs && isDown(open.get(count))))) {
+            changes.begin(open.get(count), service.getUpdateProgress().getRun());
+            count++;
             busy++;
         }
-        if (begun < open.size()) {
+        if (count < open.size()) {
             if (settings.parallelism() != 0) {
                 open.stream()
-                        .skip(begun)
+                        .skip(count)
                         .limit(
-                                Long.compareUnsigned(settings.parallelism(), MAX_BEGUN) < 0
+                                Long.compareUnsigned(settings.parallelism(), MAX_SLOTS_PER_PASS) < 0
                                         ? settings.parallelism()
-                                        : MAX_BEGUN)
+                                        : MAX_SLOTS_PER_PASS)
                         .forEach(changes::pullAhead);
             }
             started.nextFree(now).ifPresent(free -> decision = decision.orWakeAt(free));

@@ -97,7 +97,10 @@ final class Attempt {
         }
         var checked = Outcomes.checked(certificate, context.check().problem(host, authority.thumbprint()));
         boolean resumed = checked.hasOrder();
-        progress(!resumed && Outcomes.mayOrder(checked, now()) ? Outcomes.begun(checked, newOrder(), now()) : checked);
+        progress(
+                !resumed && Outcomes.mayOrder(checked, now())
+                        ? Outcomes.withOrder(checked, newOrder(), now())
+                        : checked);
         if (certificate.hasOrder()) {
             issued(authority.order(certificate, resumed, current(), url -> {
                 var next = certificate.toBuilder();
@@ -112,7 +115,7 @@ final class Attempt {
             var variables = lego.variables();
             var accountKey = authority.registeredKey();
             // lego cannot resume. The write still keeps a leader that cannot store certificates from ordering them.
-            progress(Outcomes.begun(certificate, newOrder(), now()));
+            progress(Outcomes.withOrder(certificate, newOrder(), now()));
             issued(lego.order(
                     variables, accountKey, certificate.getOrder().getRequest().toByteArray()));
         } catch (SyntaxFailure e) {

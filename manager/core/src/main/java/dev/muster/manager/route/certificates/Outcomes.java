@@ -63,7 +63,7 @@ final class Outcomes {
                 || !now.isBefore(Timestamps.instant(certificate.getNextUncheckedOrder()));
     }
 
-    static HostCertificate begun(HostCertificate certificate, CertificateOrder order, Instant now) {
+    static HostCertificate withOrder(HostCertificate certificate, CertificateOrder order, Instant now) {
         var next = certificate.toBuilder().setOrder(order);
         if (!certificate.getCheckProblem().isEmpty()) {
             int count = certificate.getUncheckedOrders() + 1;

@@ -48,7 +48,7 @@ public final class Candidate {
     private int leaving;
     private boolean exact;
     private @Nullable Map<HostPort, Set<String>> hostPorts;
-    private @Nullable List<ReservedPlace> kept;
+    private @Nullable List<ReservedPlace> reservedPlaces;
     private boolean withheld;
 
     /** @param gone tasks that count as ended */
@@ -123,9 +123,9 @@ public final class Candidate {
                         .isPresent();
     }
 
-    /** Whether a task of the group leaves enough for the places that are kept for other slots. */
+    /** Whether a task of the group leaves enough for the places that are reserved for other slots. */
     boolean leavesReservedPlaces(TaskGroup group, Optional<Task> former) {
-        var others = keptFrom(group);
+        var others = placesOfOthers(group);
         if (others.stream().anyMatch(ReservedPlace::standsBy) && onlyReplaces(group, former)) {
             others = others.stream().filter(place -> !place.standsBy()).toList();
         }
@@ -162,23 +162,23 @@ public final class Candidate {
     }
 
     /** The places that a task of the group has to leave room for. */
-    List<ReservedPlace> keptFrom(TaskGroup group) {
-        if (kept().isEmpty()) {
+    List<ReservedPlace> placesOfOthers(TaskGroup group) {
+        if (reservedPlaces().isEmpty()) {
             return List.of();
         }
-        var own = kept().stream().filter(place -> place.isFor(group)).findFirst();
-        return kept().stream()
+        var own = reservedPlaces().stream().filter(place -> place.isFor(group)).findFirst();
+        return reservedPlaces().stream()
                 .filter(place ->
                         !place.isFor(group) && group.competesWith(place.task(), place.reserved(), place.ports()))
                 .filter(place -> own.isEmpty() || own.get().yieldsTo(place))
                 .toList();
     }
 
-    private List<ReservedPlace> kept() {
-        if (kept == null) {
-            kept = new ArrayList<>(places.on(node.getId()));
+    private List<ReservedPlace> reservedPlaces() {
+        if (reservedPlaces == null) {
+            reservedPlaces = new ArrayList<>(places.on(node.getId()));
         }
-        return kept;
+        return reservedPlaces;
     }
 
     /** A task that is still stopping holds the resources of its place itself. */
@@ -194,7 +194,7 @@ public final class Candidate {
                         .toList());
     }
 
-    /** Whether a task was left out because of a kept place. */
+    /** Whether a task was left out because of a reserved place. */
     boolean hasWithheldRoom() {
         return withheld;
     }
@@ -210,14 +210,17 @@ public final class Candidate {
         var reserved = group.reservations();
         if (group.needsRoom()
                 && !TaskStates.extra(task)
-                && !kept().isEmpty()
-                && !kept().removeIf(place -> place.isFor(task))) {
+                && !reservedPlaces().isEmpty()
+                && !reservedPlaces().removeIf(place -> place.isFor(task))) {
             // The tasks of a group can take each other's places.
-            kept().stream().filter(place -> place.isFor(group)).findFirst().ifPresent(kept()::remove);
+            reservedPlaces().stream()
+                    .filter(place -> place.isFor(group))
+                    .findFirst()
+                    .ifPresent(reservedPlaces()::remove);
         }
         if (reserved.getGenericCount() > 0) {
-            // A task that can use any device must not pick the only one that suits a kept place.
-            var picked = freeBeside(kept(), reserved, former).claim(reserved);
+            // A task that can use any device must not pick the only one that suits a reserved place.
+            var picked = freeBeside(reservedPlaces(), reserved, former).claim(reserved);
             if (picked.isPresent()) {
                 reserved = reserved.toBuilder()
                         .clearGeneric()

@@ -125,14 +125,15 @@ public final class ClusterVolumePool {
     private Optional<String> taken(ClusterVolume volume, boolean writes, Node node, Optional<Task> former) {
         boolean oneNode = ClusterVolumes.onOneNode(volume.getSpec());
         boolean oneWriter = writes && volume.getSpec().getSharing() == ClusterVolumeSpec.Sharing.ONEWRITER;
-        var elsewhere = volume.getAttachmentsList().stream()
+        var otherAttachment = volume.getAttachmentsList().stream()
                 .filter(one -> !one.getNodeId().equals(node.getId()))
                 // The tasks of a lost node are given up after a day, but may still write.
                 .filter(one -> oneNode || (oneWriter && NodeEligibility.unreachable(state.node(one.getNodeId()))))
                 .findFirst();
-        if (elsewhere.isPresent() && leaving == null) {
+        if (otherAttachment.isPresent() && leaving == null) {
             return ClusterVolumes.obstacle(volume)
-                    .or(() -> Optional.of("it is attached to " + elsewhere.get().getHostname()));
+                    .or(() -> Optional.of(
+                            "it is attached to " + otherAttachment.get().getHostname()));
         }
         return users.of(volume).stream()
                 .filter(user -> leaving == null || !leaving.test(user.task()))

@@ -181,10 +181,10 @@ public final class FilterDetails {
                         ", ");
     }
 
-    static String keptPlaces(ClusterState state, TaskGroup group, Collection<Candidate> leftOut) {
+    static String reservedPlaces(ClusterState state, TaskGroup group, Collection<Candidate> leftOut) {
         return list(
                 leftOut.stream()
-                        .flatMap(candidate -> candidate.keptFrom(group).stream()
+                        .flatMap(candidate -> candidate.placesOfOthers(group).stream()
                                 .map(place -> place.describe(state, name(candidate.node()))))
                         .limit(MAX + 1)
                         .toList(),

@@ -69,7 +69,7 @@ public final class Fit {
     /**
      * A task of the service's current revision.
      *
-     * @param slot whose kept place it may take; 0 for an additional replica
+     * @param slot whose reserved place it may take; 0 for an additional replica
      * @param leaving the tasks that will have given up their cluster volumes
      */
     public NextTask next(Service service, long slot, Predicate<Task> leaving) {

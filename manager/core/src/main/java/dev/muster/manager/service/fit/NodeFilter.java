@@ -84,7 +84,7 @@ public record NodeFilter(
             ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var filters = ignoringReservedPlaces(state, group, addresses, volumes);
         if (group.needsRoom()) {
-            filters.add(keptPlaces(state, group));
+            filters.add(reservedPlaces(state, group));
         }
         return filters;
     }
@@ -254,14 +254,14 @@ public record NodeFilter(
                         + ": start musterd with --allow-privileged");
     }
 
-    private static NodeFilter keptPlaces(ClusterState state, TaskGroup group) {
+    private static NodeFilter reservedPlaces(ClusterState state, TaskGroup group) {
         return new NodeFilter(
                 Code.RESOURCES,
                 (candidate, former) -> candidate.leavesReservedPlaces(group, former),
                 false,
                 "room kept for another task on 1 node",
                 "room kept for other tasks on %d nodes",
-                (leftOut, _) -> FilterDetails.keptPlaces(state, group, leftOut));
+                (leftOut, _) -> FilterDetails.reservedPlaces(state, group, leftOut));
     }
 
     /** A node of an older release describes no devices. */

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The room on a node that is kept for the next task of a slot. Unless it only stands by, it also counts as one of the
+ * The room on a node that is reserved for the next task of a slot. Unless it only stands by, it also counts as one of the
  * service's replicas there.
  *
  * @param task of the slot: the one that had the place, or any other if the slot arrives

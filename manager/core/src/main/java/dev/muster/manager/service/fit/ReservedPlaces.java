@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the places that are kept on a node: for slots that are between two tasks and have their data or devices there,
+ * Finds the places that are reserved on a node: for slots that are between two tasks and have their data or devices there,
  * for slots whose data an operation brings there, and for slots that would fail over there. They follow from tasks and
  * operations, so nothing has to release them. Caches its results; one thread, one state.
  */

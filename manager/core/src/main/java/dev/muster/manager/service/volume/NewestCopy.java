@@ -175,7 +175,7 @@ public record NewestCopy(
     }
 
     /** Whether another node has the volume itself, with data that is at least as new as the copies. */
-    public boolean isBetterElsewhere() {
+    public boolean isBetterOnOtherNode() {
         return VolumeState.of(state, volume).isUnusable()
                 && (CopyList.otherNodeWithData(state, volume).isPresent()
                         || !withEarlierState().isEmpty());

@@ -105,10 +105,10 @@ final class AuditEntries {
             if (!clients.isEmpty()) {
                 return named("client", clients.getFirst().getName());
             }
-            var begun = change.getObject().getCluster().getDashboard().getSessionsList();
-            if (!begun.isEmpty()
-                    && !begun.equals(state.cluster().get().getDashboard().getSessionsList())) {
-                return user(begun.getLast().getName());
+            var sessions = change.getObject().getCluster().getDashboard().getSessionsList();
+            if (!sessions.isEmpty()
+                    && !sessions.equals(state.cluster().get().getDashboard().getSessionsList())) {
+                return user(sessions.getLast().getName());
             }
             var ended = change.getObject().getCluster().getDashboard().getEndedList();
             if (!ended.isEmpty()

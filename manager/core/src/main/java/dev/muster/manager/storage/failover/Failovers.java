@@ -272,7 +272,7 @@ public final class Failovers {
                         + ", which is down or cannot use it";
             } else if (!copy.standbyNode().equals(standby) || standby.equals(home)) {
                 reason = "has no standby copy beside those of the other volumes yet";
-            } else if (volume.hasDivergence() || copy.isBetterElsewhere()) {
+            } else if (volume.hasDivergence() || copy.isBetterOnOtherNode()) {
                 reason = "may have newer data on another node, so a person has to choose";
             } else if (VolumeState.isUnheard(state, standby)) {
                 reason = "has its standby copy on " + NodeName.of(state, standby) + ", which has not reported it yet";

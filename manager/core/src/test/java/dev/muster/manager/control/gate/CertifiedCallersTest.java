@@ -204,13 +204,13 @@ class CertifiedCallersTest {
 
     @Test
     void aStreamEndsWhenItsClientIsRemoved() throws Exception {
-        var begun = new CountDownLatch(1);
+        var started = new CountDownLatch(1);
         var gone = new CountDownLatch(1);
         router.add("GET", "/events", Rule.view(ObjectType.OBJECT), exchange -> {
             exchange.onClientGone(gone::countDown);
             try (var out = exchange.stream(200, "text/plain")) {
                 out.write("one".getBytes(UTF_8));
-                begun.countDown();
+                started.countDown();
                 awaitQuietly(gone);
             }
         });
@@ -218,7 +218,7 @@ class CertifiedCallersTest {
         try (var http = connected(ann)) {
             var request = HttpRequest.newBuilder(address.resolve("/events")).build();
             var answer = http.send(request, BodyHandlers.ofInputStream());
-            assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(started.await(1, TimeUnit.MINUTES)).isTrue();
             access.closeUnauthorized();
             assertThat(answer.body().readNBytes(3)).isEqualTo("one".getBytes(UTF_8));
             assertThat(gone.getCount()).isEqualTo(1);

@@ -19,13 +19,13 @@ class ChangeQueueTest {
 
     @Test
     void changesTakeTurnsAndOneBeyondTheLimitIsRefused() throws InterruptedException {
-        var begun = new CopyOnWriteArrayList<Integer>();
+        var started = new CopyOnWriteArrayList<Integer>();
         var mayEnd = new Semaphore(0);
         var threads = new ArrayList<Thread>();
         for (int number : List.of(1, 2, 3)) {
             threads.add(Thread.ofPlatform()
                     .start(() -> queue.run(() -> {
-                        begun.add(number);
+                        started.add(number);
                         mayEnd.acquireUninterruptibly();
                         return number;
                     })));
@@ -34,8 +34,8 @@ class ChangeQueueTest {
             }
         }
 
-        assertThat(begun).containsExactly(1);
-        assertThatThrownBy(() -> queue.run(() -> begun.add(4)))
+        assertThat(started).containsExactly(1);
+        assertThatThrownBy(() -> queue.run(() -> started.add(4)))
                 .isInstanceOfSatisfying(
                         ControlFailure.class,
                         failure -> assertThat(failure.code()).isEqualTo(RpcCode.UNAVAILABLE))
@@ -45,8 +45,8 @@ class ChangeQueueTest {
         for (var thread : threads) {
             thread.join();
         }
-        queue.run(() -> begun.add(5));
-        assertThat(begun).containsExactly(1, 2, 3, 5);
+        queue.run(() -> started.add(5));
+        assertThat(started).containsExactly(1, 2, 3, 5);
     }
 
     @Test

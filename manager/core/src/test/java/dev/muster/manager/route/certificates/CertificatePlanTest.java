@@ -196,7 +196,7 @@ class CertificatePlanTest {
         var pauses = new ArrayList<Duration>();
 
         for (int i = 0; i < 24; i++) {
-            certificate = Outcomes.begun(certificate, CertificateOrder.getDefaultInstance(), Instant.EPOCH);
+            certificate = Outcomes.withOrder(certificate, CertificateOrder.getDefaultInstance(), Instant.EPOCH);
             pauses.add(Duration.between(Instant.EPOCH, Timestamps.instant(certificate.getNextUncheckedOrder())));
         }
 

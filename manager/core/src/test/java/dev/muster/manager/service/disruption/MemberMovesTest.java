@@ -87,10 +87,10 @@ class MemberMovesTest {
         storage.calls.backup(BackupVolumeRequest.newBuilder().setName("db-1").build());
         storage.succeed();
 
-        var begun = storage.calls.restore(
+        var response = storage.calls.restore(
                 RestoreVolumeRequest.newBuilder().setName("db-1").build());
 
-        assertThat(begun.getWarningsList()).anyMatch(text -> text.startsWith("other members of db are running"));
+        assertThat(response.getWarningsList()).anyMatch(text -> text.startsWith("other members of db are running"));
     }
 
     private String status(String operation) {

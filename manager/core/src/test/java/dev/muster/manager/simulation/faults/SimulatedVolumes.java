@@ -62,14 +62,14 @@ final class SimulatedVolumes {
 
     /** Does the assigned work, and tells the managers one thing that they do not know: the volumes before a result. */
     void pass() {
-        var works = worker.assigned().values().stream()
+        var assignments = worker.assigned().values().stream()
                 .filter(item -> item.hasStorageWork()
                         && !item.getStorageWork().hasSend()
                         && !item.getStorageWork().hasStandby())
                 .map(Assignment::getStorageWork)
                 .toList();
-        results.keySet().retainAll(works.stream().map(StorageWork::getId).toList());
-        works.forEach(work -> results.computeIfAbsent(work.getId(), _ -> run(work)));
+        results.keySet().retainAll(assignments.stream().map(StorageWork::getId).toList());
+        assignments.forEach(work -> results.computeIfAbsent(work.getId(), _ -> run(work)));
         var id = worker.sessionId();
         if (!id.equals(session)) {
             session = id;
