@@ -84,7 +84,7 @@ final class SimulatedShop {
                 .findFirst();
     }
 
-    /** Whether nothing is under way that would end the database's task. */
+    /** The database's task, if nothing is under way that would end it. */
     Optional<Task> quietDatabase() {
         if (Operations.active(simulation.state()).stream().anyMatch(StorageOperations::switches)) {
             return Optional.empty();

@@ -5,9 +5,9 @@ package dev.muster.manager.monitoring.health;
  *
  * @param text in a few words, only to be shown: {@code healthy}, {@code starting}, {@code has a paused update}
  */
-public record ServiceCondition(Type type, String text) {
+public record ServiceCondition(State state, String text) {
     /** The conditions that code tells apart. */
-    public enum Type {
+    public enum State {
         UNMATCHED,
         IN_PROGRESS,
         FAILING,
@@ -18,17 +18,17 @@ public record ServiceCondition(Type type, String text) {
         OTHER
     }
 
-    static final ServiceCondition UNMATCHED = new ServiceCondition(Type.UNMATCHED, "waiting for a matching node");
-    static final ServiceCondition IN_PROGRESS = new ServiceCondition(Type.IN_PROGRESS, "in progress");
-    static final ServiceCondition FAILING = new ServiceCondition(Type.FAILING, "failing");
-    static final ServiceCondition FAILED = new ServiceCondition(Type.FAILED, "failed");
-    static final ServiceCondition DISMISSED = new ServiceCondition(Type.DISMISSED, "dismissed after a failure");
+    static final ServiceCondition UNMATCHED = new ServiceCondition(State.UNMATCHED, "waiting for a matching node");
+    static final ServiceCondition IN_PROGRESS = new ServiceCondition(State.IN_PROGRESS, "in progress");
+    static final ServiceCondition FAILING = new ServiceCondition(State.FAILING, "failing");
+    static final ServiceCondition FAILED = new ServiceCondition(State.FAILED, "failed");
+    static final ServiceCondition DISMISSED = new ServiceCondition(State.DISMISSED, "dismissed after a failure");
     static final ServiceCondition HEALTH_UNKNOWN =
-            new ServiceCondition(Type.HEALTH_UNKNOWN, "has a task whose health is unknown");
+            new ServiceCondition(State.HEALTH_UNKNOWN, "has a task whose health is unknown");
     static final ServiceCondition ROUTE_TROUBLE =
-            new ServiceCondition(Type.ROUTE_TROUBLE, "has a route with a problem");
+            new ServiceCondition(State.ROUTE_TROUBLE, "has a route with a problem");
 
     public static ServiceCondition other(String text) {
-        return new ServiceCondition(Type.OTHER, text);
+        return new ServiceCondition(State.OTHER, text);
     }
 }

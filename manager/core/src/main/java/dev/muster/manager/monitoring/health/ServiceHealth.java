@@ -19,7 +19,7 @@ import dev.muster.api.service.JobRuns;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
-import dev.muster.manager.monitoring.health.ServiceCondition.Type;
+import dev.muster.manager.monitoring.health.ServiceCondition.State;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.dependency.Dependencies;
@@ -180,7 +180,7 @@ public record ServiceHealth(
                 service.getSpec().getAnnotations().getName(),
                 running,
                 desired,
-                condition.type() == Type.FAILED ? Mark.BAD : mark,
+                condition.state() == State.FAILED ? Mark.BAD : mark,
                 trouble.map(ServiceTrouble::since)
                         .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
                 trouble.map(one -> Words.sentence(one.reason()) + ServiceTrouble.ofMembers(state, service, slots, now))
@@ -276,27 +276,27 @@ public record ServiceHealth(
 
     /** Whether no task is desired because no node meets its constraints. */
     public boolean isUnmatched() {
-        return condition.type() == Type.UNMATCHED;
+        return condition.state() == State.UNMATCHED;
     }
 
     /** Whether its mark comes from a route, and not from its tasks. */
     public boolean isRouteTrouble() {
-        return condition.type() == Type.ROUTE_TROUBLE;
+        return condition.state() == State.ROUTE_TROUBLE;
     }
 
     /** Whether it is meant to complete, and has failed for good. */
     public boolean hasGivenUp() {
-        return condition.type() == Type.FAILED;
+        return condition.state() == State.FAILED;
     }
 
     /** Whether it is meant to complete, and fails. */
     public boolean isFailedJob() {
-        return condition.type() == Type.FAILED || condition.type() == Type.FAILING;
+        return condition.state() == State.FAILED || condition.state() == State.FAILING;
     }
 
     /** What follows its name in a sentence: {@code has 2 of 3 running}, {@code has failed}. */
     public String predicate() {
-        return switch (condition.type()) {
+        return switch (condition.state()) {
             case FAILED -> "has failed";
             case ROUTE_TROUBLE ->
                 mark == Mark.BAD ? "has a route that does not work" : "has a route that needs attention";
@@ -308,7 +308,7 @@ public record ServiceHealth(
 
     /** Whether no task is desired: it was stopped, or scaled to 0. */
     public boolean isStopped() {
-        return mark == Mark.OFF && desired == 0 && condition.type() != Type.DISMISSED;
+        return mark == Mark.OFF && desired == 0 && condition.state() != State.DISMISSED;
     }
 
     /** Whether fewer tasks run than desired. */
@@ -328,7 +328,7 @@ public record ServiceHealth(
 
     /** Whether it is a job whose tasks run. */
     public boolean isRunningJob() {
-        return condition.type() == Type.IN_PROGRESS;
+        return condition.state() == State.IN_PROGRESS;
     }
 
     /** The task whose failure is the reason of the trouble; empty if it has another reason. */
