@@ -334,7 +334,7 @@ final class PlacementPass {
         // The best nodes may stand anywhere in their family if a network fills up, so that only its own nodes pass, or
         // if a family has several branches.
         boolean emptiestAreBest = addresses.enoughFor(tasks, group.networks())
-                && descriptors.stream().noneMatch(state.nodeLabels()::identifies);
+                && descriptors.stream().noneMatch(state.nodeRanking().labels()::identifies);
         var passing = candidates.shortlist(
                 emptiestAreBest ? tasks : Integer.MAX_VALUE,
                 Constraints.of(group.revision().getTask().getPlacement().getConstraintsList()),

@@ -1,6 +1,5 @@
 package dev.muster.manager.state;
 
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CertificateIssuer;
@@ -27,7 +26,6 @@ import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.collection.PersistentMap;
 import dev.muster.manager.state.index.NetworkUse;
 import dev.muster.manager.state.index.NodeIndex;
-import dev.muster.manager.state.index.NodeLabels;
 import dev.muster.manager.state.index.NodeLoad;
 import dev.muster.manager.state.index.NodeRanking;
 import dev.muster.manager.state.index.ReferenceIndex;
@@ -38,9 +36,7 @@ import dev.muster.manager.state.index.TaskQueries;
 import dev.muster.manager.state.index.VolumeIndex;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.object.Slot;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,14 +50,9 @@ import org.jspecify.annotations.Nullable;
  * them cost as much as a lookup.
  */
 public final class ClusterState {
-    private static final int KINDS = 1
-            + Kind.getDescriptor().getValues().stream()
-                    .mapToInt(EnumValueDescriptor::getNumber)
-                    .max()
-                    .orElseThrow();
-
     /** The state before the first entry of the log. */
-    public static final ClusterState EMPTY = new ClusterState(0, 0, new PersistentMap<?, ?>[KINDS], StateIndexes.EMPTY);
+    public static final ClusterState EMPTY =
+            new ClusterState(0, 0, new PersistentMap<?, ?>[ObjectKey.KINDS], StateIndexes.EMPTY);
 
     private final long version;
     private final long heapBytes;
@@ -133,10 +124,6 @@ public final class ClusterState {
 
     public NodeRanking nodeRanking() {
         return indexes.ranking();
-    }
-
-    public NodeLabels nodeLabels() {
-        return indexes.ranking().labels();
     }
 
     public Selections selections() {
@@ -320,10 +307,7 @@ public final class ClusterState {
 
     /** All tasks of a service, ended ones too, ordered by slot, then id. Extra tasks are last. */
     public List<Task> tasksByService(String serviceId) {
-        var tasks = new ArrayList<Task>();
-        slots(serviceId).values().forEach(slot -> tasks.addAll(slot.values()));
-        tasks.addAll(taskQueries().extraTasks(serviceId));
-        return Collections.unmodifiableList(tasks);
+        return taskQueries().ofService(serviceId);
     }
 
     /** The tasks of a replica, ended ones too. */

@@ -144,9 +144,9 @@ public final class Candidates {
 
     /** A node without the label has the empty value. */
     private Optional<Collection<Node>> labelled(String key, String value) {
-        return value.isEmpty() || !state.nodeLabels().identifies(key)
+        return value.isEmpty() || !state.nodeRanking().labels().identifies(key)
                 ? Optional.empty()
-                : Optional.of(state.nodeLabels().nodesWith(key, value).stream()
+                : Optional.of(state.nodeRanking().labels().nodesWith(key, value).stream()
                         .flatMap(id -> state.node(id).stream())
                         .toList());
     }
@@ -155,7 +155,7 @@ public final class Candidates {
         return !NodeEligibility.takesTasks(member)
                 || constraints.all().stream()
                         .anyMatch(one -> !one.asksForIdentity()
-                                && !state.nodeLabels().identifies(one.key())
+                                && !state.nodeRanking().labels().identifies(one.key())
                                 && !one.matches(member));
     }
 }

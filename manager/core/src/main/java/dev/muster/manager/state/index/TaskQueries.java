@@ -45,6 +45,14 @@ public final class TaskQueries {
         return Collections.unmodifiableList(tasks);
     }
 
+    /** The tasks in a service's slots, and then its {@link #extraTasks}. */
+    public List<Task> ofService(String serviceId) {
+        var tasks = new ArrayList<Task>();
+        index.slots(serviceId).entries().values().forEach(slot -> tasks.addAll(slot.values()));
+        tasks.addAll(extraTasks(serviceId));
+        return Collections.unmodifiableList(tasks);
+    }
+
     /** The tasks in all slots of a service, without its {@link #extraTasks}. */
     public Stream<Task> inSlots(String serviceId) {
         return index.slots(serviceId).entries().values().stream().flatMap(slot -> slot.values().stream());

@@ -1,11 +1,19 @@
 package dev.muster.manager.state.object;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import dev.muster.api.Kind;
 import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.collection.PersistentMap;
 
 /** Names one stored object. Ordered by kind, then id. */
 public record ObjectKey(Kind kind, String id) implements Comparable<ObjectKey> {
+    /** One more than the highest number of a kind. */
+    public static final int KINDS = 1
+            + Kind.getDescriptor().getValues().stream()
+                    .mapToInt(EnumValueDescriptor::getNumber)
+                    .max()
+                    .orElseThrow();
+
     private static final int KIND_SHIFT = Long.SIZE - Byte.SIZE;
 
     public ObjectKey {
