@@ -58,15 +58,16 @@ final class NodeClaims {
 
     /**
      * The description to store. A host may be renamed, but not to what another node is called: services may be bound to
-     * that name, and their secrets would follow.
+     * that name, and their secrets would follow. It cannot drop its name either, because a first name may be any.
      */
     static NodeDescription description(ClusterState state, Node node, NodeDescription reported) {
         var before = node.getDescription().getHostname();
-        boolean renamed = !before.isEmpty() && !before.equalsIgnoreCase(reported.getHostname());
-        boolean taken = renamed
-                && state.nodesCalled(reported.getHostname()).keySet().stream()
-                        .anyMatch(other -> !other.equals(node.getId()));
-        var named = taken ? reported.toBuilder().setHostname(before).build() : reported;
+        var name = reported.getHostname();
+        boolean renamed = !before.isEmpty() && !before.equalsIgnoreCase(name);
+        boolean refused = renamed
+                && (name.isEmpty()
+                        || state.nodesCalled(name).keySet().stream().anyMatch(other -> !other.equals(node.getId())));
+        var named = refused ? reported.toBuilder().setHostname(before).build() : reported;
         return withOwnKeys(state, node, withLink(node, named));
     }
 

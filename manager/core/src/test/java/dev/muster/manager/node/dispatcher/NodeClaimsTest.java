@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeState;
+import dev.muster.api.TunnelKey;
+import dev.muster.manager.service.placement.Constraint;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NodeClaimsTest {
@@ -46,6 +50,64 @@ class NodeClaimsTest {
                 .containsOnly("web-1");
         cluster.node("node1", node -> node.clearDescription());
         assertThat(renamed("node1", "disk-1")).as("a host that joins anew").isEqualTo("disk-1");
+    }
+
+    @Test
+    void aNodeCannotTakeAnothersNameByWayOfAnEmptyOne() {
+        var reports = new NodeReports(cluster.log.states(), cluster.log, () -> Cluster3.NOW);
+
+        for (var name : List.of("", "host2")) {
+            var _ = reports.describe(
+                    "node1", NodeDescription.newBuilder().setHostname(name).build());
+        }
+
+        assertThat(cluster.state().nodesCalled("host2")).containsOnlyKeys("node2");
+        assertThat(cluster.state().nodesCalled("host1")).containsOnlyKeys("node1");
+    }
+
+    @Test
+    void nothingThatANodeReportsMeetsAConstraintOnItsLabelsIdOrRole() {
+        var said = Markers.fill("said", NodeDescription.newBuilder())
+                .setHostname("node2")
+                .putAllEngineLabels(Map.of("edge", "yes", "node.labels.edge", "yes", "node.role", "manager"))
+                .build();
+        var before = cluster.state().node("node1").orElseThrow();
+        var reports = new NodeReports(cluster.log.states(), cluster.log, () -> Cluster3.NOW);
+
+        var _ = reports.ready("node1", said, "192.168.0.1");
+        var _ = reports.describe("node1", said.toBuilder().setEngineVersion("2").build());
+
+        var node = cluster.state().node("node1").orElseThrow();
+        assertThat(node.getSpec()).isEqualTo(before.getSpec());
+        assertThat(List.of(
+                        "engine.labels.edge==yes",
+                        "node.hostname==node2",
+                        "node.labels.edge==yes",
+                        "node.id==node2",
+                        "node.role==manager"))
+                .filteredOn(text -> Constraint.parse(text).matches(node))
+                .containsExactly("engine.labels.edge==yes", "node.hostname==node2");
+    }
+
+    @Test
+    void aNodeCannotNameTheTunnelKeyOfAnother() {
+        cluster.node("node1", node -> node.getDescriptionBuilder().setNetwork(withKey("one")));
+        cluster.node("node2", node -> node.getDescriptionBuilder().setNetwork(withKey("two")));
+
+        assertThat(stored(withKey("new"))).isEqualTo(withKey("new"));
+        assertThat(stored(withKey("two"))).isEqualTo(withKey("one"));
+    }
+
+    private static NodeNetwork withKey(String key) {
+        return NodeNetwork.newBuilder()
+                .addTunnelKeys(TunnelKey.newBuilder().setPublicKey(ByteString.copyFromUtf8(key)))
+                .build();
+    }
+
+    private NodeNetwork stored(NodeNetwork reported) {
+        var said = NodeDescription.newBuilder().setNetwork(reported).build();
+        var node = cluster.state().node("node1").orElseThrow();
+        return NodeClaims.description(cluster.state(), node, said).getNetwork();
     }
 
     @Test
