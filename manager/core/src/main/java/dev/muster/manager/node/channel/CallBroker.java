@@ -3,6 +3,7 @@ package dev.muster.manager.node.channel;
 import dev.muster.api.CallAnnouncement;
 import dev.muster.api.Ids;
 import dev.muster.api.channel.ClosingConversation;
+import dev.muster.host.Sleep;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.NodeName;
 import dev.muster.pki.Caller;
@@ -19,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -99,11 +99,9 @@ final class CallBroker<S, H> {
     private void announce(String nodeId, CallAnnouncement announcement) {
         long start = nanoTime.getAsLong();
         while (!announcer.test(nodeId, announcement)) {
-            if (nanoTime.getAsLong() - start >= CONNECT_TIMEOUT.toNanos()
-                    || Thread.currentThread().isInterrupted()) {
+            if (nanoTime.getAsLong() - start >= CONNECT_TIMEOUT.toNanos() || !Sleep.trySleep(POLL)) {
                 throw unavailable(nodeId, "is not available");
             }
-            LockSupport.parkNanos(POLL.toNanos());
         }
     }
 

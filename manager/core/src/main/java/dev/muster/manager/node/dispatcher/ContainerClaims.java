@@ -70,7 +70,7 @@ final class ContainerClaims {
             var network = state.network(reference).or(() -> state.networkNamed(reference));
             if (response.getAnswersCount() > MAX) {
                 answer.setRefusal("the stand-alone containers of a node can have at most " + MAX
-                        + " attachments to overlay" + " networks");
+                        + " attachments to overlay networks");
             } else if (!hasProperNames(one)) {
                 answer.setRefusal(
                         "a container has up to " + MAX_NAMES + " names in a network, each of the form " + NAME);
@@ -119,8 +119,10 @@ final class ContainerClaims {
                         && NetworkUse.bare(held.getPlace().getAddress()).equals(address))
                 .anyMatch(held -> held.getRun().equals(one.getRun())
                         || wanted.stream().noneMatch(other -> other.getRun().equals(held.getRun())));
-        return Optional.of("Address already in use: " + address + " in network " + name)
-                .filter(_ -> !passedOn && state.networkUse(network.getId()).uses(address));
+        if (!passedOn && state.networkUse(network.getId()).uses(address)) {
+            return Optional.of("Address already in use: " + address + " in network " + name);
+        }
+        return Optional.empty();
     }
 
     private static boolean hasProperNames(ContainerAttachment wanted) {

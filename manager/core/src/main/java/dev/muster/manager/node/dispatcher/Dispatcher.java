@@ -117,9 +117,8 @@ final class Dispatcher implements AutoCloseable {
     void runUpdates(Runnable catchUp) {
         try {
             while (!isClosed()) {
-                var pause = updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
-                                .map(wait -> Durations.min(wait, MAX_WAIT))
-                                .orElse(MAX_WAIT))
+                var untilStop = stops.untilNextDeadline(nanoTime.getAsLong()).orElse(MAX_WAIT);
+                var pause = updates.await(Durations.min(untilStop, MAX_WAIT))
                         .map(update -> deliver(update.listed(), catchUp))
                         .orElse(Duration.ZERO);
                 idleFeeds.moveOn(tables(), this::feeds);

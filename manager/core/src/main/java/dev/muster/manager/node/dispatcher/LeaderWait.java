@@ -1,8 +1,8 @@
 package dev.muster.manager.node.dispatcher;
 
+import dev.muster.host.Sleep;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -39,10 +39,10 @@ final class LeaderWait {
             return;
         }
         try {
-            while (!known.getAsBoolean()
-                    && deadline - nanoTime.getAsLong() > 0
-                    && !Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(POLL.toNanos());
+            while (!known.getAsBoolean() && deadline - nanoTime.getAsLong() > 0) {
+                if (!Sleep.trySleep(POLL)) {
+                    return;
+                }
             }
         } finally {
             turn.unlock();

@@ -66,25 +66,22 @@ final class NetworkItems {
 
     /** A node that has an address in the network and says where it is reached. */
     static Optional<Assignment> peer(ClusterState state, String networkId, String nodeId) {
-        return state.node(nodeId)
-                .filter(node -> !node.getStatus().getAddress().isEmpty())
-                .flatMap(node -> attachment(node.getAttachmentsList(), networkId)
-                        .map(attachment -> Assignment.newBuilder()
-                                .setPeer(NetworkPeer.newBuilder()
-                                        .setNetworkId(networkId)
-                                        .setNodeId(nodeId)
-                                        .setUnderlayAddress(node.getStatus().getAddress())
-                                        .setIpv6Ports(node.getDescription()
-                                                        .getNetwork()
-                                                        .getIpv6Ports()
-                                                && isIngress(state, networkId))
-                                        .addAllTunnelKeys(tunnelKeys(state, networkId, node))
-                                        .setDown(node.getStatus().getState() == NodeState.NODE_DOWN
-                                                && (isIngress(state, networkId)
-                                                        || !tunnelKeys(state, networkId, node)
-                                                                .isEmpty()))
-                                        .setAddress(attachment.getAddress()))
-                                .build()));
+        var node = state.node(nodeId).orElse(Node.getDefaultInstance());
+        var attachment = attachment(node.getAttachmentsList(), networkId);
+        if (node.getStatus().getAddress().isEmpty() || attachment.isEmpty()) {
+            return Optional.empty();
+        }
+        var keys = tunnelKeys(state, networkId, node);
+        boolean ingress = isIngress(state, networkId);
+        var peer = NetworkPeer.newBuilder()
+                .setNetworkId(networkId)
+                .setNodeId(nodeId)
+                .setUnderlayAddress(node.getStatus().getAddress())
+                .setIpv6Ports(ingress && node.getDescription().getNetwork().getIpv6Ports())
+                .addAllTunnelKeys(keys)
+                .setDown(node.getStatus().getState() == NodeState.NODE_DOWN && (ingress || !keys.isEmpty()))
+                .setAddress(attachment.get().getAddress());
+        return Optional.of(Assignment.newBuilder().setPeer(peer).build());
     }
 
     private static List<TunnelKey> tunnelKeys(ClusterState state, String networkId, Node node) {

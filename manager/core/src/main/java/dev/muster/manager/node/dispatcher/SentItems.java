@@ -79,7 +79,7 @@ final class SentItems {
         var changes = new ArrayList<AssignmentChange>();
         var released = new ArrayList<ItemKey>();
         for (var taskId : markedTasks) {
-            var before = visible(sent, taskId).filter(_ -> tasks.containsKey(taskId));
+            Optional<Task> before = tasks.containsKey(taskId) ? visible(sent, taskId) : Optional.empty();
             var after = visible(target, taskId);
             released.addAll(tasks.getOrDefault(taskId, List.of()));
             if (after.isPresent()) {

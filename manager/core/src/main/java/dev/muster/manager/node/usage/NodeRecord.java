@@ -71,7 +71,7 @@ final class NodeRecord {
     }
 
     synchronized Optional<NodeUsage> copied(int second) {
-        return Optional.of(copied).filter(_ -> second - reportedSecond <= COPY_SECONDS);
+        return second - reportedSecond <= COPY_SECONDS ? Optional.of(copied) : Optional.empty();
     }
 
     private void note(int second, NodeUsage usage) {

@@ -20,6 +20,7 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.host.Sleep;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.pki.Caller;
 import dev.muster.pki.PeerIdentity;
@@ -50,7 +51,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -108,11 +108,11 @@ class DispatcherEndpointTest {
     }
 
     private LeaderTerm lead() {
-        var begun =
+        var started =
                 new LeaderTerm(cluster.log.elect(), cluster.log.states(), () -> Cluster3.NOW, new SplittableRandom(6));
-        term = begun;
-        endpoint.begin(begun, Runnable::run);
-        return begun;
+        term = started;
+        endpoint.begin(started, Runnable::run);
+        return started;
     }
 
     /**
@@ -272,7 +272,7 @@ class DispatcherEndpointTest {
                     .setSpec(ConfigSpec.newBuilder().setData(ByteString.copyFrom(new byte[200_000 + i])))
                     .build());
             // Each is seen before the next, or they would merge before they reach the stream.
-            LockSupport.parkNanos(Duration.ofMillis(3).toNanos());
+            Sleep.sleep(Duration.ofMillis(3));
         }
         agent.assignments.resume();
         int messages = 0;

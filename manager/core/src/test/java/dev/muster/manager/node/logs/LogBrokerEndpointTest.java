@@ -15,6 +15,7 @@ import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.SubscriptionsRequest;
+import dev.muster.host.Sleep;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.ClusterStates;
@@ -46,7 +47,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,7 +136,7 @@ class LogBrokerEndpointTest {
                 sent++;
                 quiet = System.nanoTime();
             }
-            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+            Sleep.sleep(Duration.ofMillis(1));
         }
         assertThat(sent).as("64 KiB each, unread").isLessThan(100);
 

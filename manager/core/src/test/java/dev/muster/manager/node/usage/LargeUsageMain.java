@@ -60,12 +60,12 @@ public final class LargeUsageMain implements LeaderUsage {
         }
         long closeNanos = 0;
         for (long step = 0; step < 20; step++) {
-            long begun = cpuNanos();
+            long start = cpuNanos();
             for (var record : records) {
                 record.close(step, true);
                 record.add(step + 3, traffic, 1);
             }
-            closeNanos = cpuNanos() - begun;
+            closeNanos = cpuNanos() - start;
         }
         print("services.step", closeNanos / 1e6, "ms", "the leader records the requests of 30 seconds");
         print("services.heap", (heapBytes() - before) / 1e6, "MB", "at most, with " + records.size() + " services");
@@ -80,17 +80,17 @@ public final class LargeUsageMain implements LeaderUsage {
                 now += Duration.ofSeconds(TaskRecord.STEP_SECONDS).toNanos();
                 report(nodes, tasksOfEach);
                 leaderNanos = 0;
-                long begun = cpuNanos();
+                long start = cpuNanos();
                 copier.copy();
-                copyNanos = cpuNanos() - begun;
+                copyNanos = cpuNanos() - start;
             }
         }
         print("copy.leader", leaderNanos / 1e6, "ms", "a round of one follower");
         print("copy.follower", (copyNanos - leaderNanos) / 1e6, "ms", "a round that adds a step to each history");
         var usage = new ClusterUsage(follower, this, () -> Instant.EPOCH, () -> now);
-        long begun = cpuNanos();
+        long start = cpuNanos();
         int shown = usage.latest().nodes().size();
-        print("latest", (cpuNanos() - begun) / 1e6, "ms", shown + " nodes, for a follower's dashboard");
+        print("latest", (cpuNanos() - start) / 1e6, "ms", shown + " nodes, for a follower's dashboard");
         print("largest-answer", largestBytes / 1e3, "KB", "of the leader");
         print(
                 "heap",
@@ -115,9 +115,9 @@ public final class LargeUsageMain implements LeaderUsage {
 
     @Override
     public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
-        long begun = cpuNanos();
+        long start = cpuNanos();
         byte[] answer = leader.latest(request).toByteArray();
-        leaderNanos += cpuNanos() - begun;
+        leaderNanos += cpuNanos() - start;
         largestBytes = Math.max(largestBytes, answer.length);
         try {
             return Optional.of(LatestUsageResponse.parseFrom(answer));
