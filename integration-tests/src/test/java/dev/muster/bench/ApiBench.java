@@ -3,16 +3,17 @@ package dev.muster.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.cluster.Eventually;
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,8 +32,8 @@ final class ApiBench {
     /** The first requests and changes warm the server and this client up, and do not count. */
     private static final int WARM_UP = 10;
 
-    private static final long PAUSE_NANOS = 200_000_000;
-    private static final long MAX_PAUSES = 3000;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration FILL_LIMIT = Duration.ofMinutes(30);
 
     private final String name;
     private final Path socket;
@@ -53,12 +54,10 @@ final class ApiBench {
     void fill(int services, int tasks) throws IOException, InterruptedException {
         inParallel(services, number -> create(number, tasks / services));
         int expected = tasks / services * services;
-        for (long pauses = 0; size("/tasks") < expected; pauses++) {
-            if (pauses > MAX_PAUSES) {
-                throw new IOException(name + " has " + size("/tasks") + " of " + expected + " tasks");
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        Eventually.every(PAUSE)
+                .atMost(FILL_LIMIT)
+                .alias(name + " has " + expected + " tasks")
+                .until(() -> size("/tasks"), size -> size >= expected);
     }
 
     void clear(int services) throws InterruptedException {

@@ -1,12 +1,13 @@
 package dev.muster.bench;
 
+import dev.muster.cluster.Eventually;
 import dev.muster.cluster.UnixHttp;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Entry point of the benchmarks: {@code BenchMain start SOCKET=IMAGE CONTAINERD ROUNDS [OTHER-SOCKET=IMAGE]…}, where
@@ -80,16 +81,13 @@ public final class BenchMain {
         Endpoint muster = endpoints.getFirst();
         int nodes = 6;
         muster.create("model", nodes);
-        while (muster.running("model", "1").size() < nodes) {
-            LockSupport.parkNanos(20_000_000);
-        }
+        var wait = Eventually.every(Duration.ofMillis(20)).forever();
+        wait.until(() -> muster.running("model", "1").size() >= nodes);
         try (var baseline = new ContainerdBaseline("model", containerd, System::nanoTime)) {
             new StartBench(InstantSource.system(), System::nanoTime, System.out).run(baseline, endpoints, rounds);
         } finally {
             muster.remove("model");
-            while (muster.alive("model") > 0) {
-                LockSupport.parkNanos(20_000_000);
-            }
+            wait.until(() -> muster.alive("model") == 0);
         }
     }
 }

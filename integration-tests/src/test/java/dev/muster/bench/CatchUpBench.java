@@ -13,7 +13,9 @@ import dev.muster.api.Reachability;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
+import dev.muster.cluster.Eventually;
 import dev.muster.cluster.UnixHttp;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -25,7 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,7 @@ final class CatchUpBench {
                     config(10);
                     longestNanos.accumulateAndGet(nanoClock.getAsLong() - begin, Math::max);
                     writes.incrementAndGet();
-                    LockSupport.parkNanos(PAUSE.toNanos());
+                    Sleep.sleep(PAUSE);
                 }
             } catch (IOException e) {
                 failure.set(e);
@@ -85,12 +86,10 @@ final class CatchUpBench {
         });
         long begin = nanoClock.getAsLong();
         Thread joining = Thread.ofPlatform().start(() -> join(join));
-        while (!reachable()) {
-            if (nanoClock.getAsLong() - begin > TIMEOUT.toNanos()) {
-                throw new IllegalStateException("the new manager has not caught up within " + TIMEOUT);
-            }
-            LockSupport.parkNanos(LOOK.toNanos());
-        }
+        Eventually.every(LOOK)
+                .atMost(TIMEOUT)
+                .alias("the new manager has caught up")
+                .until(this::reachable);
         double seconds = (nanoClock.getAsLong() - begin) / 1e9;
         done.set(true);
         writer.join();

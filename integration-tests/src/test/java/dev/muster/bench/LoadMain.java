@@ -8,12 +8,12 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * HTTP clients that count failed requests: {@code LoadMain NAME STOP-FILE MIN-REQUESTS new|both PORT HOST…}. Each
@@ -30,7 +30,7 @@ public final class LoadMain {
     private final AtomicLong late = new AtomicLong();
     private final AtomicLong reopened = new AtomicLong();
     private final AtomicLong longest = new AtomicLong();
-    private volatile boolean over;
+    private final CountDownLatch over = new CountDownLatch(1);
 
     private LoadMain() {}
 
@@ -43,11 +43,12 @@ public final class LoadMain {
                 clients.add(Thread.ofPlatform().start(() -> load.new Client(address, keeps).run()));
             }
         }
-        while (!Files.exists(Path.of(args[1]))
-                || (load.requests.get() < Long.parseLong(args[2]) && load.failed.get() == 0)) {
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+        while (load.continuesAfter(200)) {
+            if (Files.exists(Path.of(args[1]))
+                    && (load.requests.get() >= Long.parseLong(args[2]) || load.failed.get() > 0)) {
+                load.over.countDown();
+            }
         }
-        load.over = true;
         for (var client : clients) {
             client.join();
         }
@@ -56,6 +57,16 @@ public final class LoadMain {
         System.out.printf("%s.longest\t%s\tms\t%n", args[0], load.longest);
         System.out.printf(
                 "%s.reopened\t%s\tconnections\tkept ones that their server had closed%n", args[0], load.reopened);
+    }
+
+    /** Waits, and returns false as soon as the run is over. */
+    private boolean continuesAfter(long millis) {
+        try {
+            return !over.await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private final class Client {
@@ -69,7 +80,7 @@ public final class LoadMain {
         }
 
         private void run() {
-            while (!over) {
+            do {
                 long begun = System.nanoTime();
                 try {
                     request();
@@ -84,8 +95,7 @@ public final class LoadMain {
                     late.incrementAndGet();
                     System.err.println(Instant.now() + " " + address + ": " + millis + " ms");
                 }
-                LockSupport.parkNanos(Duration.ofMillis(keeps ? 4 : 12).toNanos());
-            }
+            } while (continuesAfter(keeps ? 4 : 12));
         }
 
         /** A server that ends closes its idle connections. Like every HTTP client, this one opens another then (RFC 9112, 9.3.1). */

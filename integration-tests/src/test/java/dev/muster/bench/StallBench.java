@@ -5,7 +5,9 @@ import dev.muster.api.Annotations;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.cluster.Eventually;
 import dev.muster.cluster.UnixHttp;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -57,9 +58,9 @@ final class StallBench {
         for (Path socket : sockets) {
             writers.add(Thread.ofPlatform().start(() -> write(new UnixHttp(socket), counted)));
         }
-        while (longestNanos.get() == 0 && writers.stream().allMatch(Thread::isAlive)) {
-            LockSupport.parkNanos(PAUSE.toNanos());
-        }
+        Eventually.every(PAUSE)
+                .forever()
+                .until(() -> longestNanos.get() != 0 || !writers.stream().allMatch(Thread::isAlive));
         out.println("writing");
         var _ = until.read();
         stopped = true;
@@ -81,12 +82,12 @@ final class StallBench {
                             .setData(ByteString.copyFromUtf8("x")))
                     .build();
             while (!acknowledged(manager, request)) {
-                LockSupport.parkNanos(RETRY.toNanos());
+                Sleep.sleep(RETRY);
             }
             if (begin >= counted) {
                 longestNanos.accumulateAndGet(nanoClock.getAsLong() - begin, Math::max);
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            Sleep.sleep(PAUSE);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -40,7 +40,7 @@ final class StartBench {
      */
     private static final double QUIET_SHARE = 0.8;
 
-    private static final long QUIET_NANOS = 700_000_000;
+    private static final Duration QUIET = Duration.ofMillis(700);
     private static final Duration MAX_SETTLING = Duration.ofSeconds(4);
 
     private final InstantSource clock;
@@ -176,7 +176,7 @@ final class StartBench {
         long begin = nanoClock.getAsLong();
         while (nanoClock.getAsLong() - begin < MAX_SETTLING.toNanos()) {
             long[] before = ProcessorTime.read();
-            LockSupport.parkNanos(QUIET_NANOS);
+            Sleep.sleep(QUIET);
             if (ProcessorTime.idleShare(before, ProcessorTime.read()) >= QUIET_SHARE) {
                 return;
             }
@@ -207,7 +207,7 @@ final class StartBench {
     private <T> T await(Question<T> question, Predicate<T> enough, Duration pause) throws IOException {
         long begin = nanoClock.getAsLong();
         while (true) {
-            LockSupport.parkNanos(pause.toNanos());
+            Sleep.sleep(pause);
             T answer = question.ask();
             if (enough.test(answer)) {
                 return answer;

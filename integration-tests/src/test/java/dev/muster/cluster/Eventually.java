@@ -3,6 +3,7 @@ package dev.muster.cluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** Waits for a condition, with a timeout. The condition must be {@link ReadOnly}. */
 public final class Eventually {
@@ -25,6 +26,15 @@ public final class Eventually {
      */
     public static void within(Duration bound, Assertions assertions) {
         ReadOnly.run(() -> poll(bound, assertions));
+    }
+
+    /** A wait that asks at a fixed rate, for measurements. An exception of the condition ends it. */
+    public static ConditionFactory every(Duration pause) {
+        return Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(pause)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions();
     }
 
     private static void poll(Duration bound, Assertions assertions) {

@@ -12,6 +12,7 @@ import dev.muster.differential.Scenario.Command;
 import dev.muster.differential.Scenario.Look;
 import dev.muster.differential.Scenario.Remark;
 import dev.muster.differential.Scenario.Step;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -155,7 +155,7 @@ class DifferentialIT {
     private void compare(Look look) {
         Eventually.within(SOON, () -> {
             same(look);
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            Sleep.sleep(Duration.ofSeconds(1));
             same(look);
         });
     }

@@ -8,6 +8,7 @@ import dev.muster.differential.Scenario.Look;
 import dev.muster.differential.Scenario.Remark;
 import dev.muster.differential.Scenario.Step;
 import dev.muster.host.FileTrees;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs scenarios and conversations on a real Docker Swarm and writes the results into their files.
@@ -141,7 +141,7 @@ final class RecordMain {
             List<String> now = observation.lines();
             same = now.equals(last) ? same + 1 : 0;
             last = now;
-            LockSupport.parkNanos(LOOK.toNanos());
+            Sleep.sleep(LOOK);
         }
         if (same < quiet) {
             throw new IllegalStateException(what + " does not settle: " + last);

@@ -3,6 +3,7 @@ package dev.muster.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.TestCluster;
+import dev.muster.host.Sleep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /** Watches, in the kernel, on which hosts a guard freezes its task. Any thread. */
 final class Freezes implements AutoCloseable {
@@ -41,10 +41,9 @@ final class Freezes implements AutoCloseable {
     }
 
     private void watch() {
-        while (!Thread.currentThread().isInterrupted()) {
+        do {
             look();
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
+        } while (Sleep.trySleep(BETWEEN_LOOKS));
     }
 
     private synchronized void look() {

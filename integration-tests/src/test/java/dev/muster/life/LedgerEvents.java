@@ -3,6 +3,7 @@ package dev.muster.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cluster.BackupServer;
+import dev.muster.host.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -156,7 +156,7 @@ final class LedgerEvents {
     }
 
     private void disturb(Disturbance disturbance) {
-        LockSupport.parkNanos(Duration.ofMillis(random.nextInt(3000)).toNanos());
+        Sleep.sleep(Duration.ofMillis(random.nextInt(3000)));
         int host = pick(Model.HOSTS);
         switch (disturbance) {
             case RENAME -> rename();

@@ -8,6 +8,7 @@ import dev.muster.cluster.HostContents;
 import dev.muster.cluster.ReadOnly;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
+import dev.muster.host.Sleep;
 import dev.muster.life.Census.Container;
 import dev.muster.releases.Outside;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -273,7 +273,7 @@ final class Life {
                             "still wrong after " + SETTLE.toSeconds() + " s: " + broken.getMessage(), broken);
                 }
             }
-            LockSupport.parkNanos(BETWEEN_CHECKS.toNanos());
+            Sleep.sleep(BETWEEN_CHECKS);
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.muster.trust;
 
+import dev.muster.host.Sleep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * {@code CfsslMain ADDRESS PORT LIFETIME-SECONDS ROOT-FILE}: runs a {@link CfsslServer} until it is killed, and prints
@@ -25,7 +25,7 @@ final class CfsslMain {
             var asked = server.asked();
             asked.subList(told, asked.size()).forEach(System.out::println);
             told = asked.size();
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            Sleep.sleep(Duration.ofMillis(200));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
 import dev.muster.api.label.IngressLabel;
+import dev.muster.host.Sleep;
 import dev.muster.host.ThreadPriority;
 import dev.muster.pki.Enrollment;
 import io.netty.channel.EventLoop;
@@ -22,7 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -128,7 +128,7 @@ final class Fleet implements AutoCloseable {
                 }
                 System.err.println(state);
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.sleep(POLL);
         }
     }
 

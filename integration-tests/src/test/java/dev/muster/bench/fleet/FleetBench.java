@@ -13,6 +13,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.IngressLabel;
 import dev.muster.cluster.UnixHttp;
+import dev.muster.host.Sleep;
 import dev.muster.pki.TrustRoots;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -79,7 +79,7 @@ final class FleetBench {
             overload(
                     "outage",
                     "nine tenths of the nodes were cut off",
-                    () -> fleet.cutOff(nodes / 10, () -> pause(overload)));
+                    () -> fleet.cutOff(nodes / 10, () -> Sleep.sleep(overload)));
         }
         killLeader();
         killNodes();
@@ -94,7 +94,7 @@ final class FleetBench {
             if (step.seconds() > SETTLING.toSeconds()) {
                 throw new IOException("the leader has not counted its objects");
             }
-            pause(Duration.ofSeconds(1));
+            Sleep.sleep(Duration.ofSeconds(1));
         }
         figure("leader.heap", leader.liveHeapBytes() / MIB, "MiB", "live objects of the second leader at the end");
     }
@@ -206,7 +206,7 @@ final class FleetBench {
 
     private void idle() throws IOException {
         var step = step();
-        pause(IDLE);
+        Sleep.sleep(IDLE);
         figure(
                 "leader.idle",
                 100 * (step.processorSeconds(leader) - step.compilerSeconds(leader)) / step.seconds(),
@@ -246,7 +246,7 @@ final class FleetBench {
         var step = step();
         leader.process().destroyForcibly();
         while (leader.process().isAlive()) {
-            pause(Duration.ofMillis(10));
+            Sleep.sleep(Duration.ofMillis(10));
         }
         findLeader();
         double serves = step.seconds();
@@ -293,7 +293,7 @@ final class FleetBench {
             if (step.seconds() > SETTLING.toSeconds()) {
                 throw new IllegalStateException("nodes and API do not agree: " + wrong.get());
             }
-            pause(Duration.ofSeconds(2));
+            Sleep.sleep(Duration.ofSeconds(2));
         }
         System.err.printf(Locale.ROOT, "nodes and API agree (%.0f s)%n", step.seconds());
     }
@@ -341,7 +341,7 @@ final class FleetBench {
             } catch (IOException e) {
                 problem = e.getMessage();
             }
-            pause(Duration.ofMillis(50));
+            Sleep.sleep(Duration.ofMillis(50));
         }
         throw new IOException(problem);
     }
@@ -350,13 +350,6 @@ final class FleetBench {
         var request = ListNodesRequest.newBuilder();
         request.addFiltersBuilder().setKey("role").addValues("manager");
         return api.call(ControlCalls.listNodes(), request.build()).getNodesList();
-    }
-
-    private void pause(Duration duration) {
-        long end = fleet.nanoTime().getAsLong() + duration.toNanos();
-        while (end - fleet.nanoTime().getAsLong() > 0) {
-            LockSupport.parkNanos(end - fleet.nanoTime().getAsLong());
-        }
     }
 
     private void figure(String name, long value, String unit, String context) {

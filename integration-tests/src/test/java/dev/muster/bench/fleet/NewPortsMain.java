@@ -4,13 +4,13 @@ import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.cluster.Eventually;
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Joins simulated nodes to a cluster, then publishes ports one at a time: {@code NewPortsMain NODES SOCKET MANAGER-ADDRESS}, with the
@@ -46,12 +46,10 @@ public final class NewPortsMain {
         var id = api.call(ControlCalls.createService(), request.build())
                 .getService()
                 .getId();
-        while (!fleet.ask(nodes -> nodes.stream().allMatch(node -> node.tables.has(ingress, id)))) {
-            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
-                throw new IOException("port " + port + " does not reach all simulated nodes");
-            }
-            LockSupport.parkNanos(POLL.toNanos());
-        }
+        Eventually.every(POLL)
+                .atMost(TIMEOUT)
+                .alias("port " + port + " reaches all simulated nodes")
+                .until(() -> fleet.ask(nodes -> nodes.stream().allMatch(node -> node.tables.has(ingress, id))));
         var took = Duration.ofNanos(System.nanoTime() - begin);
         api.call(
                 ControlCalls.removeService(),

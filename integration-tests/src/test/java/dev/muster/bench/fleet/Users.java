@@ -1,5 +1,6 @@
 package dev.muster.bench.fleet;
 
+import dev.muster.host.Sleep;
 import dev.muster.pki.TrustRoots;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -123,7 +123,7 @@ final class Users {
             }
             times.add(Duration.ofNanos(nanoTime.getAsLong() - begin));
             slowest = times.getLast().equals(Collections.max(times)) ? path : slowest;
-            LockSupport.parkNanos(pause.toNanos());
+            Sleep.sleep(pause);
         } while (!stopped);
         return new Latency(times.stream().sorted().toList(), failed, slowest);
     }

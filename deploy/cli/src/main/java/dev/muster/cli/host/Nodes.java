@@ -22,12 +22,12 @@ import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import dev.muster.host.DurationText;
+import dev.muster.host.Sleep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -118,7 +118,7 @@ final class Nodes implements AutoCloseable {
             if (nanos.getAsLong() - start > limit.toNanos()) {
                 throw new CommandFailure("after " + DurationText.compact(limit) + ": " + last.get());
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.sleep(POLL);
         }
     }
 

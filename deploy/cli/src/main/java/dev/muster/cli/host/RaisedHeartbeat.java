@@ -5,9 +5,9 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import dev.muster.host.DurationText;
+import dev.muster.host.Sleep;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keeps the cluster's heartbeat period raised while daemons restart, as {@link HeartbeatPlan} decides, and says what it
@@ -75,7 +75,7 @@ final class RaisedHeartbeat implements AutoCloseable {
         long wait = before.multipliedBy(HeartbeatPlan.PERIODS_TO_LIVE).toNanos();
         long start = console.nanos().getAsLong();
         while (console.nanos().getAsLong() - start < wait) {
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.sleep(POLL);
         }
     }
 

@@ -4,10 +4,10 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.Sleep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -76,7 +76,7 @@ public final class Watch {
                 end(end.get());
                 return;
             }
-            LockSupport.parkNanos(pauses.after(took).toNanos());
+            Sleep.sleep(pauses.after(took));
         }
     }
 

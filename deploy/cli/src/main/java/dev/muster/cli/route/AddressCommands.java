@@ -16,10 +16,10 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.Sleep;
 import dev.muster.rpc.Call;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** The commands of {@code muster address}. */
@@ -103,7 +103,7 @@ public final class AddressCommands {
                     || nanos.getAsLong() - deadline >= 0) {
                 return status;
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.sleep(POLL);
         }
     }
 

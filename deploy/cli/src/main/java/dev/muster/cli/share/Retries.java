@@ -3,8 +3,8 @@ package dev.muster.cli.share;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.Sleep;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -54,7 +54,7 @@ final class Retries {
         progress.warn("Retrying: " + reason);
         long end = nanos.getAsLong() + Duration.ofSeconds(attempts - 1L).toNanos();
         for (long left = end - nanos.getAsLong(); left > 0; left = end - nanos.getAsLong()) {
-            LockSupport.parkNanos(left);
+            Sleep.sleep(Duration.ofNanos(left));
         }
     }
 }

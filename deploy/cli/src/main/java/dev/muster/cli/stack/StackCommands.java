@@ -22,12 +22,12 @@ import dev.muster.cli.route.RouteNotes;
 import dev.muster.cli.service.ServiceList;
 import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.host.Sleep;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.document.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 
 /** The commands of {@code muster stack}. */
 public final class StackCommands {
@@ -220,7 +220,7 @@ public final class StackCommands {
         }
         var filters = List.of(Filters.filter("service", services));
         while (!TaskTable.fetch(invocation, filters).getTasksList().stream().allMatch(TaskStates::ended)) {
-            LockSupport.parkNanos(POLL.toNanos());
+            Sleep.sleep(POLL);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.docker.container;
 import dev.muster.api.container.DetachKeys;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.StreamFrames;
+import dev.muster.host.Sleep;
 import dev.muster.http.Duplex;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that is attached to a stand-alone container, perhaps before its start: it gets the output of one run byte
@@ -64,10 +64,11 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
     private void listen(Duplex client, StreamFrames frames, OutputTap output) {
         try (output) {
             boolean attached = forwardInput(client);
-            while (attached && !Thread.interrupted()) {
-                LockSupport.parkNanos(KEEP_ALIVE.toNanos());
+            while (attached && Sleep.trySleep(KEEP_ALIVE)) {
                 frames.write(StreamFrames.OUTPUT);
             }
+            // The interrupt that has ended the wait must not disturb the closing of the output.
+            var _ = Thread.interrupted();
         } catch (IOException | InterruptedException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,

@@ -4,6 +4,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.Peer;
 import dev.muster.api.SetAddressRequest;
 import dev.muster.api.SetAddressResponse;
+import dev.muster.host.Sleep;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostAddresses;
@@ -12,7 +13,6 @@ import dev.muster.rpc.RpcCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -130,8 +130,7 @@ public record AddressChange(Host host, ClusterPart part) {
         Optional<String> missing = missing(member);
         while (missing.isPresent()
                 && host.sources().nanoTime().getAsLong() - deadline < 0
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                && Sleep.trySleep(POLL_INTERVAL)) {
             missing = missing(member);
         }
         return missing.map(what -> member.problem().isEmpty() ? what : member.problem());
