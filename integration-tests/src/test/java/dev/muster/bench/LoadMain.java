@@ -81,14 +81,14 @@ public final class LoadMain {
 
         private void run() {
             do {
-                long begun = System.nanoTime();
+                long start = System.nanoTime();
                 try {
                     request();
                 } catch (IOException e) {
                     failed.incrementAndGet();
                     System.err.println(Instant.now() + " " + address + (keeps ? ", kept: " : ", new: ") + e);
                 }
-                long millis = (System.nanoTime() - begun) / 1_000_000;
+                long millis = (System.nanoTime() - start) / 1_000_000;
                 requests.incrementAndGet();
                 longest.accumulateAndGet(millis, Math::max);
                 if (millis > LATE_MILLIS) {

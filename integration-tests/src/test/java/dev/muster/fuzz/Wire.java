@@ -83,9 +83,9 @@ final class Wire {
 
     /** One request after another; a client that has not sent all of a body says that it will send no more. */
     private void serve(EmbeddedChannel channel) {
-        int begun = 0;
+        int started = 0;
         for (Runnable request = requests.poll(); request != null; request = requests.poll()) {
-            if (bodies < ++begun) {
+            if (bodies < ++started) {
                 channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
             }
             request.run();

@@ -75,7 +75,7 @@ final class LedgerEvents {
     private final List<Kind> round = new ArrayList<>();
 
     /** The operations that were not waited for, by id, with the time after which they have said that writes are lost. */
-    private final Map<String, Optional<Instant>> begun = new LinkedHashMap<>();
+    private final Map<String, Optional<Instant>> operations = new LinkedHashMap<>();
 
     private RandomGenerator random;
     private boolean disturbed;
@@ -176,8 +176,8 @@ final class LedgerEvents {
 
     /** Waits for the operations and the promise, and leaves no backup owed. */
     void settle() {
-        begun.forEach(this::awaitEnd);
-        begun.clear();
+        operations.forEach(this::awaitEnd);
+        operations.clear();
         bringBack();
         life.settleLedger();
         ledger.payOwedBackup();
@@ -222,7 +222,7 @@ final class LedgerEvents {
             lostSince.ifPresent(ledger::excuse);
             ledger.task();
         } else if (run.exit() == 0) {
-            begun.put(run.ok(), lostSince);
+            operations.put(run.ok(), lostSince);
         } else {
             life.note("    refused: " + run.err().strip());
         }

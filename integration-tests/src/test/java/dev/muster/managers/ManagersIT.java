@@ -78,15 +78,15 @@ class ManagersIT {
      * in any case. A task that is being replaced still has its process, so the tasks are asked too.
      */
     private void everythingStillRunsBut(int host) {
-        Set<String> elsewhere = new TreeSet<>(processes);
-        elsewhere.removeIf(process -> process.startsWith("node-" + host + " "));
+        Set<String> onOtherHosts = new TreeSet<>(processes);
+        onOtherHosts.removeIf(process -> process.startsWith("node-" + host + " "));
         Eventually.within(SOON, () -> {
             assertThat(type(otherThan(host), "docker service ps --format '{{.DesiredState}} {{.CurrentState}}' still")
                             .lines())
                     .filteredOn(line -> line.contains("Running"))
                     .hasSize(4)
                     .allMatch(line -> line.startsWith("Running Running"));
-            assertThat(serviceProcesses()).containsAll(elsewhere).hasSize(4);
+            assertThat(serviceProcesses()).containsAll(onOtherHosts).hasSize(4);
         });
         processes = serviceProcesses();
     }

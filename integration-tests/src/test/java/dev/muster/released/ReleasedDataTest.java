@@ -146,7 +146,7 @@ class ReleasedDataTest {
     }
 
     @Test
-    void aClusterIsBegunAnewFromAManagersDirectory() {
+    void aClusterIsStartedAnewFromAManagersDirectory() {
         var identity = new IdentityDirectory(directory.resolve("node-1")).load().orElseThrow();
         var config = config(directory.resolve("node-1/manager"));
         var self = new ManagerRecovery.Self(identity.nodeId(), identity.clusterId(), "node-1", "127.0.0.1");

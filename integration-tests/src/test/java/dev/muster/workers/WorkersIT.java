@@ -106,13 +106,13 @@ class WorkersIT {
         Eventually.within(SOON, () -> assertThat(processes()).hasSize(2));
         processes = processes();
         long over = told("session over");
-        long begun = told("session with manager");
+        long sessions = told("session with manager");
 
         cluster.host("partition", WORKER);
         Eventually.within(SOON, () -> assertThat(told("session over")).isGreaterThan(over));
         cluster.heal();
 
-        Eventually.within(SOON, () -> assertThat(told("session with manager")).isGreaterThan(begun));
+        Eventually.within(SOON, () -> assertThat(told("session with manager")).isGreaterThan(sessions));
         Eventually.within(SOON, () -> assertThat(swarm.nodes(1)).contains("node-4 Ready"));
         nothingWasRescheduled();
         type(1, "muster swarm update --dispatcher-heartbeat 5s").ok();

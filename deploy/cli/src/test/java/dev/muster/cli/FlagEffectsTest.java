@@ -54,7 +54,7 @@ class FlagEffectsTest {
     private static final Set<String> BUILDS = Set.of("image build", "builder build", "buildx build");
 
     /** These flags write a file, or need signals, a terminal, or their own input or state: other tests try them. */
-    private static final Set<String> TRIED_ELSEWHERE = Set.of(
+    private static final Set<String> TRIED_BY_OTHER_TESTS = Set.of(
             "backup target --password-stdin",
             "stack deploy --build",
             "stack deploy --builder",
@@ -227,7 +227,7 @@ class FlagEffectsTest {
         }
         for (Flag flag : command.flags().get().all()) {
             String use = path + " --" + flag.name();
-            if (!TRIED_ELSEWHERE.contains(use)
+            if (!TRIED_BY_OTHER_TESTS.contains(use)
                     && !tried.contains(use)
                     && !client.run(use + (flag.isBoolean() ? "" : "=1"))
                             .run()

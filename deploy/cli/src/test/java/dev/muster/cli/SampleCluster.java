@@ -272,7 +272,7 @@ final class SampleCluster {
         String secret = "id: \"i\" spec { annotations { name: \"s\" labels { key: \"old\" value: \"1\" } } }";
         String services = "services { key: \"sidaaaaaaaaaaaaaaaaaaaaaa\" value: \"web\" }";
         String network = "id: \"front-idaaaaaaaaaaaaaaaa\" spec { annotations { name: \"front\" } }";
-        var begun = message("operations { id: 'o' }", StorageResponse.class);
+        var started = message("operations { id: 'o' }", StorageResponse.class);
         Stream.of(
                         StorageCalls.backupVolume(),
                         StorageCalls.moveVolume(),
@@ -281,7 +281,7 @@ final class SampleCluster {
                         StorageCalls.promoteVolume(),
                         StorageCalls.adoptVolume(),
                         StorageCalls.restoreVolume())
-                .forEach(call -> daemon.on(call, begun));
+                .forEach(call -> daemon.on(call, started));
         daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
                 .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
         daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.getDefaultInstance());

@@ -31,7 +31,7 @@ final class RaisedHeartbeat implements AutoCloseable {
     /** Whether all nodes have had the time to learn of the raised period. Only the command's thread uses it. */
     private boolean inEffect;
 
-    private boolean begun;
+    private boolean started;
     private boolean closed;
 
     RaisedHeartbeat(Nodes nodes, Console console) {
@@ -53,7 +53,7 @@ final class RaisedHeartbeat implements AutoCloseable {
         if (closed) {
             throw new CommandFailure("interrupted");
         }
-        begun = true;
+        started = true;
         nodes.changeCluster(spec -> {
             ClusterSpec raised = HeartbeatPlan.raise(spec);
             usual = HeartbeatPlan.usual(raised);
@@ -117,7 +117,7 @@ final class RaisedHeartbeat implements AutoCloseable {
 
     /** The command is ending for another reason, which must not be hidden. */
     private synchronized void restoreOrWarn() {
-        if (!begun && !closed) {
+        if (!started && !closed) {
             closed = true;
             warnIfRaised();
         }

@@ -59,7 +59,7 @@ public final class NodeWait {
         var nanos = invocation.console().nanos();
         long began = nanos.getAsLong();
         try (var _ = new InterruptMessage(invocation, false, command, StackProgress.INTERRUPTED)) {
-            new Watch(invocation, false).begun().until(() -> {
+            new Watch(invocation, false).started().until(() -> {
                 var progress = progress();
                 if (progress.getAvailability() != node.getSpec().getAvailability()) {
                     throw new CommandFailure("the availability of " + name + " was changed to "

@@ -23,11 +23,12 @@ public final class StorageProgress {
     }
 
     /** Fails if an operation fails, or if some of what was asked for is refused. */
-    public static void await(Invocation invocation, StorageResponse begun, boolean detach) {
-        begun.getWarningsList().forEach(invocation::warn);
-        var ids =
-                begun.getOperationsList().stream().map(StorageOperation::getId).toList();
-        var problems = new ArrayList<>(begun.getRefusalsList());
+    public static void await(Invocation invocation, StorageResponse started, boolean detach) {
+        started.getWarningsList().forEach(invocation::warn);
+        var ids = started.getOperationsList().stream()
+                .map(StorageOperation::getId)
+                .toList();
+        var problems = new ArrayList<>(started.getRefusalsList());
         if (detach) {
             ids.forEach(invocation::print);
         } else if (!ids.isEmpty()) {

@@ -39,7 +39,7 @@ public final class Watch {
      * @param command the command that shows further progress after Ctrl-C
      */
     public static void until(Invocation invocation, String command, BooleanSupplier ended) {
-        var watch = new Watch(invocation, true).begun();
+        var watch = new Watch(invocation, true).started();
         Optional<View.End> done = Optional.of(new View.End.Done(""));
         try (var _ = new InterruptMessage(invocation, false, command, INTERRUPTED)) {
             watch.until(() -> new View(List.of(), false, done.filter(_ -> ended.getAsBoolean())));
@@ -49,7 +49,7 @@ public final class Watch {
     }
 
     /** For an operation that is known to have begun, and during which a manager's host may restart. */
-    Watch begun() {
+    Watch started() {
         seen = true;
         timeout = LONG_TIMEOUT;
         return this;

@@ -30,7 +30,7 @@ final class ServiceLogs {
     /** Whether the daemon is known to support all options: an earlier version ignores some. */
     private boolean searched;
 
-    private boolean begun;
+    private boolean printed;
 
     private ServiceLogs(Invocation invocation) {
         this.invocation = invocation;
@@ -136,11 +136,11 @@ final class ServiceLogs {
 
     private void print(LogMessage message, PrintStream out) {
         StringBuilder before = new StringBuilder();
-        if (message.getApart() && begun && !invocation.text("context").equals("0")) {
+        if (message.getApart() && printed && !invocation.text("context").equals("0")) {
             // As grep does between matches that are not close to each other.
             before.append("--\n");
         }
-        begun = true;
+        printed = true;
         if (invocation.is("timestamps")) {
             before.append(TIME_FORMAT.format(Timestamps.instant(message.getTimestamp())))
                     .append(' ');

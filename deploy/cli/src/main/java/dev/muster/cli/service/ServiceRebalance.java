@@ -29,10 +29,10 @@ final class ServiceRebalance {
         String name = invocation.first();
         String id = ServiceCommands.named(invocation, name).getId();
         if (invocation.is("move-volumes")) {
-            var begun = invocation.call(
+            var started = invocation.call(
                     StorageCalls.spreadVolumes(),
                     SpreadVolumesRequest.newBuilder().setId(id).build());
-            StorageProgress.await(invocation, begun, invocation.is("detach"));
+            StorageProgress.await(invocation, started, invocation.is("detach"));
             if (!invocation.is("detach")) {
                 invocation.print("the tasks are spread evenly over the nodes that can take them");
             }

@@ -88,8 +88,8 @@ final class DataCommands {
         return new Flags().bool("detach", 'd', "Print the operation ID, and do not wait");
     }
 
-    private static void await(Invocation invocation, StorageResponse begun) {
-        StorageProgress.await(invocation, begun, invocation.is("detach"));
+    private static void await(Invocation invocation, StorageResponse started) {
+        StorageProgress.await(invocation, started, invocation.is("detach"));
     }
 
     private static void backup(Invocation invocation) {
@@ -167,17 +167,17 @@ final class DataCommands {
         TimeFlag.instant(invocation, "at")
                 .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
         Supplier<StorageResponse> call = () -> invocation.call(StorageCalls.restoreVolume(), request.build());
-        var begun = request.getNewName().isEmpty()
+        var started = request.getNewName().isEmpty()
                 ? DataQuestions.askAndCall(
                         invocation,
                         PreviewStorageRequest.newBuilder().setRestore(request),
                         "Replace the data of " + (missing ? "these volumes" : request.getName()) + "?",
                         call)
                 : call.get();
-        if (begun.getOperationsCount() + begun.getRefusalsCount() == 0) {
+        if (started.getOperationsCount() + started.getRefusalsCount() == 0) {
             invocation.warn("No recorded volume is on a node that is down or removed.");
         }
-        await(invocation, begun);
+        await(invocation, started);
     }
 
     private static void cancel(Invocation invocation) {

@@ -88,10 +88,10 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
     }
 
     void pull(ImageReference ref, String platform, String auth, ProgressStream messages) throws InterruptedException {
-        var begun = new AtomicBoolean();
+        var started = new AtomicBoolean();
         PullProgress progress = (layer, phase, done, total) -> {
             String id = shortId(layer);
-            if (!begun.getAndSet(true)) {
+            if (!started.getAndSet(true)) {
                 messages.send(DockerJson.object()
                         .put("status", "Pulling from " + ref.repository())
                         .put("id", ref.reference()));

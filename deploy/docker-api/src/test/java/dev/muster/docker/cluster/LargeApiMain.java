@@ -133,9 +133,9 @@ public final class LargeApiMain {
         long bytes = 0;
         int rounds = 0;
         for (; rounds < ROUNDS && Arrays.stream(nanos).sum() < MAX_NANOS; rounds++) {
-            long begun = threads.getCurrentThreadCpuTime();
+            long start = threads.getCurrentThreadCpuTime();
             bytes = request.make();
-            nanos[rounds] = threads.getCurrentThreadCpuTime() - begun;
+            nanos[rounds] = threads.getCurrentThreadCpuTime() - start;
         }
         Arrays.sort(nanos, 0, rounds);
         System.out.printf(

@@ -201,7 +201,7 @@ class RoleSwitcherTest {
     }
 
     @Test
-    void aHalfThatEndedByItselfIsBegunAgainWithoutBeingTold() {
+    void aHalfThatEndedByItselfIsStartedAgainWithoutBeingTold() {
         start(Duration.ofMillis(20));
         report(NodeRole.ROLE_MANAGER, true);
         renewed(NodeRole.ROLE_MANAGER);

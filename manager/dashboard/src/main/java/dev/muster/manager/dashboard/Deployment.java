@@ -48,8 +48,8 @@ record Deployment(Calls calls) {
 
     /** The changes that a deployment would make, or what prevents it; and the files and variables that it takes. */
     Preview preview(Form form) {
-        StoredStack kept = kept(form);
-        var edited = edited(form, kept);
+        StoredStack stored = stored(form);
+        var edited = edited(form, stored);
         StackInputsView inputs = edited.inputs();
         HiddenValues hidden = edited.hiddenInMessages();
         if (!(edited.reading().result() instanceof StackResult.Parsed parsed)) {
@@ -73,7 +73,7 @@ record Deployment(Calls calls) {
             return new Preview(PlanView.waiting("The stack needs a name."), inputs);
         }
         try {
-            return plan(form, kept, edited, parsed, inputs);
+            return plan(form, stored, edited, parsed, inputs);
         } catch (ControlFailure refusal) {
             return new Preview(PlanView.refused(List.of(hidden.apply(refusal.text()))), inputs);
         }
@@ -99,8 +99,8 @@ record Deployment(Calls calls) {
     }
 
     private Preview plan(
-            Form form, StoredStack kept, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
-        if (kept.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
+            Form form, StoredStack stored, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
+        if (stored.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
             return new Preview(
                     PlanView.refused(List.of("Its variables, env files and included files have more than "
                             + SizeText.of(StackTexts.MAX_BYTES)
@@ -108,10 +108,10 @@ record Deployment(Calls calls) {
                     inputs);
         }
         var plan = apply(request(form, edited, parsed).setDryRun(true));
-        if (!kept(form).version().equals(kept.version())) {
+        if (!stored(form).version().equals(stored.version())) {
             return new Preview(PlanView.waiting("The stack was changed just now. Show the changes again."), inputs);
         }
-        var lost = lost(form, kept.lastDeploy(), parsed, plan);
+        var lost = lost(form, stored.lastDeploy(), parsed, plan);
         boolean ready = lost.stream().allMatch(PlanView.Lost::accepted);
         HiddenValues hidden = edited.hiddenInMessages();
         var view = PlanView.of(
@@ -172,7 +172,7 @@ record Deployment(Calls calls) {
         if (form.text("stack").isBlank()) {
             throw new HttpFailure(400, "The stack needs a name.");
         }
-        var edited = edited(form, kept(form));
+        var edited = edited(form, stored(form));
         if (!(edited.reading().result() instanceof StackResult.Parsed parsed)) {
             throw new HttpFailure(
                     409, "Nothing was deployed: a stored file or variable has changed since the" + " preview.");
@@ -185,11 +185,11 @@ record Deployment(Calls calls) {
         return form.text("stack") + " is being deployed.";
     }
 
-    private EditedStack edited(Form form, StoredStack kept) {
-        return new EditedStack(form, kept, calls.decryption(form.text("stack").strip()));
+    private EditedStack edited(Form form, StoredStack stored) {
+        return new EditedStack(form, stored, calls.decryption(form.text("stack").strip()));
     }
 
-    private StoredStack kept(Form form) {
+    private StoredStack stored(Form form) {
         return calls.keptStack(form.text("stack").strip());
     }
 

@@ -45,7 +45,7 @@ final class EditedStack {
     private static final Pattern REQUIRED = Pattern.compile("required variable (\\w+) is missing a value");
 
     private final Form form;
-    private final StoredStack kept;
+    private final StoredStack stored;
     private final Decryption decryption;
     private final StackInputs last;
 
@@ -58,29 +58,29 @@ final class EditedStack {
     private final NamedFiles files;
     private final StackFiles.Reading reading;
 
-    EditedStack(Form form, StoredStack kept, Decryption decryption) {
+    EditedStack(Form form, StoredStack stored, Decryption decryption) {
         this.form = form;
-        this.kept = kept;
+        this.stored = stored;
         this.decryption = decryption;
-        last = kept.lastDeploy().getInputs();
+        last = stored.lastDeploy().getInputs();
         directory = last.getDirectory().endsWith("/") ? last.getDirectory() : last.getDirectory() + "/";
         sources = sources(form);
         values = new HashMap<>(last.getVariablesMap());
         given = given(directory + ".env");
         values.keySet().removeIf(name -> form.has(UNSET + name));
         values.putAll(given);
-        files = new NamedFiles(form, kept, false);
+        files = new NamedFiles(form, stored, false);
         reading = read(files);
     }
 
     /** These files, with all else from the last deploy. */
-    static EditedStack stored(String stack, List<StackFile> files, StoredStack kept, Decryption decryption) {
+    static EditedStack stored(String stack, List<StackFile> files, StoredStack stored, Decryption decryption) {
         var fields = new HashMap<>(Map.of("stack", stack, FILE, ""));
         for (int i = 1; i <= Math.min(files.size(), MAX_FILES); i++) {
             fields.put("name" + number(i), files.get(i - 1).getName());
             fields.put(FILE + number(i), files.get(i - 1).getText());
         }
-        return new EditedStack(new Form(fields), kept, decryption);
+        return new EditedStack(new Form(fields), stored, decryption);
     }
 
     private static String number(int file) {
@@ -219,7 +219,7 @@ final class EditedStack {
                 problems(reading).stream().anyMatch(problem -> lacksFile(problem, path)) ? Source.NEEDED : source);
         List<Problem> problems = new ArrayList<>(problems(reading));
         if (paths.containsValue(Source.NEEDED)) {
-            var further = new NamedFiles(form, kept, true);
+            var further = new NamedFiles(form, stored, true);
             StackFiles.Reading whole = read(further);
             problems.addAll(problems(whole));
             whole.variables().stream()
@@ -243,7 +243,7 @@ final class EditedStack {
                         .limit(MAX_FIELDS)
                         .map(name -> new Input(name, name, source(name, problems), ""))
                         .toList(),
-                kept.keepsInputs());
+                stored.keepsInputs());
     }
 
     private String relative(String path) {

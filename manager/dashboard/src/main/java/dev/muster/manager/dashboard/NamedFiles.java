@@ -20,14 +20,14 @@ final class NamedFiles implements FileReader {
     static final String UPLOAD = "upload.";
 
     private final Form form;
-    private final StoredStack kept;
+    private final StoredStack stored;
     private final boolean missingIsEmpty;
     private final Map<String, Source> asked = new LinkedHashMap<>();
 
     /** @param missingIsEmpty lets the reading go on after a missing file, to find the others */
-    NamedFiles(Form form, StoredStack kept, boolean missingIsEmpty) {
+    NamedFiles(Form form, StoredStack stored, boolean missingIsEmpty) {
         this.form = form;
-        this.kept = kept;
+        this.stored = stored;
         this.missingIsEmpty = missingIsEmpty;
     }
 
@@ -39,7 +39,7 @@ final class NamedFiles implements FileReader {
     @Override
     public byte[] content(NamedFile.Use use, String object, String path, int max) throws IOException {
         Optional<ByteString> given = uploaded(form, path).map(ByteString::copyFrom);
-        Optional<ByteString> content = given.or(() -> kept.file(use, object, path));
+        Optional<ByteString> content = given.or(() -> stored.file(use, object, path));
         if (content.isPresent()) {
             asked.putIfAbsent(path, given.isPresent() ? Source.GIVEN : Source.KEPT);
             return content.get()

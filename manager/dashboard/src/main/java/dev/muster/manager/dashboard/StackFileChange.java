@@ -31,7 +31,7 @@ final class StackFileChange {
     /** One service's part of a form. */
     record Update(ServiceSpec before, ServiceSpec after) {}
 
-    private record Edited(StoredStack kept, int index, List<StackFile> files, List<ServiceSpec> services) {}
+    private record Edited(StoredStack stored, int index, List<StackFile> files, List<ServiceSpec> services) {}
 
     private final Calls calls;
     private final List<Update> updates;
@@ -53,17 +53,17 @@ final class StackFileChange {
                 .toList();
         stack = stacks.size() == 1 ? stacks.getFirst() : "";
         if (!stack.isEmpty() && calls.caller().role().includes(UserRole.OPERATOR)) {
-            var kept = calls.keptStack(stack);
-            if (kept.hasOriginals()) {
-                edit(kept);
+            var stored = calls.keptStack(stack);
+            if (stored.hasOriginals()) {
+                edit(stored);
             }
         }
     }
 
     /** Later files override earlier ones, so they are tried first. */
-    private void edit(StoredStack kept) {
-        var files = kept.lastDeploy().getFilesList();
-        var before = read(kept, files);
+    private void edit(StoredStack stored) {
+        var files = stored.lastDeploy().getFilesList();
+        var before = read(stored, files);
         if (before.isEmpty()) {
             obstacle = "the stored file is incomplete, or a file that it names is gone";
             return;
@@ -76,11 +76,11 @@ final class StackFileChange {
             var changed = new ArrayList<>(files);
             changed.set(index, files.get(index).toBuilder().setText(edit.text()).build());
             var after =
-                    edit.obstacle().isEmpty() ? read(kept, StackTexts.bounded(changed)) : Optional.<StackSpec>empty();
+                    edit.obstacle().isEmpty() ? read(stored, StackTexts.bounded(changed)) : Optional.<StackSpec>empty();
             if (after.isPresent() && isExact(before.get(), after.get())) {
                 var services =
                         updates.stream().map(one -> service(after.get(), one)).toList();
-                edited = Optional.of(new Edited(kept, index, changed, services));
+                edited = Optional.of(new Edited(stored, index, changed, services));
             }
             // The variable of a later file is the one that counts.
             if (variables.isEmpty()) {
@@ -92,8 +92,8 @@ final class StackFileChange {
         }
     }
 
-    private Optional<StackSpec> read(StoredStack kept, List<StackFile> files) {
-        return EditedStack.stored(stack, files, kept, calls.decryption(stack))
+    private Optional<StackSpec> read(StoredStack stored, List<StackFile> files) {
+        return EditedStack.stored(stack, files, stored, calls.decryption(stack))
                                         .reading()
                                         .result()
                                 instanceof StackResult.Parsed parsed
@@ -150,7 +150,7 @@ final class StackFileChange {
         return edited.map(one -> new FormPlanView.File(
                         one.files().get(one.index()).getName(),
                         LineDifference.between(
-                                one.kept().lastDeploy().getFiles(one.index()).getText(),
+                                one.stored().lastDeploy().getFiles(one.index()).getText(),
                                 one.files().get(one.index()).getText()),
                         "",
                         List.of()))
@@ -176,7 +176,7 @@ final class StackFileChange {
     /** Follows the change of the services. If it fails, the stack's page has the lines that the file lacks. */
     Done save(Done done) {
         try {
-            edited.ifPresent(one -> calls.saveStackFiles(one.kept(), one.files(), one.services()));
+            edited.ifPresent(one -> calls.saveStackFiles(one.stored(), one.files(), one.services()));
             return edited.isPresent() || obstacle.isEmpty() ? done : unsaved(done, obstacle);
         } catch (RpcFailure failure) {
             return unsaved(done, failure.text());

@@ -38,14 +38,14 @@ record StorageActions(Calls calls) {
     private Done backup(Form form) {
         var id = form.text("volume").split("@", 2);
         var request = BackupVolumeRequest.newBuilder().setName(id[0]).setNode(id.length > 1 ? id[1] : "");
-        return begun("backup", calls.call(StorageCalls.backupVolume(), request.build()));
+        return started("backup", calls.call(StorageCalls.backupVolume(), request.build()));
     }
 
     private Done move(Form form) {
         var request = MoveVolumeRequest.newBuilder()
                 .setName(form.text("volume"))
                 .setNode(form.optional("node").orElse(""));
-        return begun("move", calls.call(StorageCalls.moveVolume(), request.build()));
+        return started("move", calls.call(StorageCalls.moveVolume(), request.build()));
     }
 
     /** With the field {@code as} into a new volume; else in place, which needs the typed name. */
@@ -60,7 +60,7 @@ record StorageActions(Calls calls) {
             throw new HttpFailure(400, "Give the new volume a name.");
         }
         request.setAt(time(form));
-        return begun("restore", calls.call(StorageCalls.restoreVolume(), request.build()));
+        return started("restore", calls.call(StorageCalls.restoreVolume(), request.build()));
     }
 
     private Done promote(Form form) {
@@ -70,7 +70,7 @@ record StorageActions(Calls calls) {
         if (form.has("at")) {
             request.setAt(time(form));
         }
-        return begun("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
+        return started("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
     }
 
     private static Timestamp time(Form form) {
@@ -112,7 +112,7 @@ record StorageActions(Calls calls) {
         form.requireConfirmation(form.text("volume").replaceFirst("@.*", ""));
     }
 
-    private static Done begun(String what, StorageResponse response) {
+    private static Done started(String what, StorageResponse response) {
         var volumes = response.getOperationsList().stream()
                 .flatMap(one -> StorageOperations.names(one).stream())
                 .toList();

@@ -98,12 +98,12 @@ public final class DashboardMain {
     /** 20 people look at the overview, each asks every two seconds, and the clock goes on meanwhile. */
     private static void operators(Router router, AtomicReference<Instant> now, int nodes) throws IOException {
         var threads = ManagementFactory.getThreadMXBean();
-        long begun = threads.getCurrentThreadCpuTime();
+        long start = threads.getCurrentThreadCpuTime();
         for (int request = 0; request < OPERATORS * OPERATORS_SECONDS / 2; request++) {
             now.set(now.get().plusMillis(2000 / OPERATORS));
             router.handle(new AskedExchange("GET", "/view/", Map.of(), ""));
         }
-        double seconds = (threads.getCurrentThreadCpuTime() - begun) / (NANOS_PER_MILLI * 1000);
+        double seconds = (threads.getCurrentThreadCpuTime() - start) / (NANOS_PER_MILLI * 1000);
         print(
                 "operators",
                 100 * seconds / OPERATORS_SECONDS,
@@ -154,13 +154,13 @@ public final class DashboardMain {
             for (int i = -WARM_UPS; i < ROUNDS; i++) {
                 now.set(now.get().plusSeconds(2));
                 var exchange = new AskedExchange("GET", address, Map.of(), "");
-                long begun = threads.getCurrentThreadCpuTime();
+                long start = threads.getCurrentThreadCpuTime();
                 router.handle(exchange);
                 if (exchange.status() != 200) {
                     throw new IllegalStateException(page + " answers " + exchange.status());
                 }
                 if (i >= 0) {
-                    nanos[i] = threads.getCurrentThreadCpuTime() - begun;
+                    nanos[i] = threads.getCurrentThreadCpuTime() - start;
                     bytes = exchange.answer().getBytes(StandardCharsets.UTF_8).length;
                 }
             }

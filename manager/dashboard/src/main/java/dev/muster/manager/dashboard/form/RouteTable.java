@@ -45,7 +45,7 @@ final class RouteTable {
                                 .filter(label -> RouteLabels.isKey(label.getKey()))
                                 .toList(),
                 RouteTable::write,
-                new Flags<>(Update.ELSEWHERE, Map.Entry::getKey, (_, _) -> ""),
+                new Flags<>(Update.IN_OTHER_LIST, Map.Entry::getKey, (_, _) -> ""),
                 new Look<>(
                         _ -> true,
                         route -> address(route.getValue()).strip(),

@@ -92,7 +92,7 @@ record Table<T>(
         /** The order matters, so all are removed and added. */
         ALL,
         /** The elements are also in another list, which has the flags. */
-        ELSEWHERE,
+        IN_OTHER_LIST,
         /** It cannot. */
         NO_FLAG
     }
@@ -172,7 +172,7 @@ record Table<T>(
                 case REMOVE_AND_ADD, ALL -> command(edit, before, after);
                 case NO_FLAG ->
                     edit.notes.add("The command has no flag for a " + noun + ", and leaves that change out.");
-                case REPLACE, ELSEWHERE -> {}
+                case REPLACE, IN_OTHER_LIST -> {}
             }
         }
     }

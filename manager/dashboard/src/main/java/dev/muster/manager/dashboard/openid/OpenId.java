@@ -95,8 +95,8 @@ public final class OpenId {
             ProviderCalls.Addresses addresses = provider.discover();
             byte[] bytes = new byte[STATE_BYTES];
             random.nextBytes(bytes);
-            String begun = base64(bytes) + "." + clock.instant().toEpochMilli();
-            String state = begun + "." + seal.apply("openid-state", begun);
+            String unsealed = base64(bytes) + "." + clock.instant().toEpochMilli();
+            String state = unsealed + "." + seal.apply("openid-state", unsealed);
             Map<String, String> query = new LinkedHashMap<>();
             query.put("response_type", "code");
             query.put("client_id", settings.client());
@@ -138,13 +138,13 @@ public final class OpenId {
     /** Requires that a manager of this cluster created the state recently. */
     private void requireOwn(String state) {
         int end = Math.max(0, state.lastIndexOf('.'));
-        String begun = state.substring(0, end);
+        String unsealed = state.substring(0, end);
         boolean own = MessageDigest.isEqual(
                 state.substring(end).getBytes(StandardCharsets.UTF_8),
-                ("." + seal.apply("openid-state", begun)).getBytes(StandardCharsets.UTF_8));
+                ("." + seal.apply("openid-state", unsealed)).getBytes(StandardCharsets.UTF_8));
         if (!own
                 || clock.instant()
-                        .isAfter(Instant.ofEpochMilli(Long.parseLong(begun.substring(begun.indexOf('.') + 1)))
+                        .isAfter(Instant.ofEpochMilli(Long.parseLong(unsealed.substring(unsealed.indexOf('.') + 1)))
                                 .plus(TIMEOUT))) {
             throw new HttpFailure(
                     401, "This login took longer than 10 minutes, or was started elsewhere. Sign in again.");

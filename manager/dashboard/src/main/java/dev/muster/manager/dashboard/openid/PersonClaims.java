@@ -57,7 +57,7 @@ record PersonClaims(Map<String, Object> claims, String groupClaim) {
                     + " is verified (email_verified), so the address gives no role.";
         }
         // Above 200 groups, Entra ID names another source in their place.
-        if (claims.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(groupClaim)) {
+        if (claims.get("_claim_names") instanceof Map<?, ?> distributed && distributed.containsKey(groupClaim)) {
             return name() + " is in too many groups: the identity provider has left them all out. Give roles by"
                     + " application roles (musterd --dashboard-oidc-claim roles), or have the provider send only the"
                     + " groups that are assigned to this application.";

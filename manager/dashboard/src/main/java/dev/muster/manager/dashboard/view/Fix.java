@@ -122,10 +122,10 @@ public record Fix(String label, String address, String dialog, UserRole role) {
         var page = "/volumes/" + Query.encoded(name);
         var volume = state.volumes().get(name);
         // Wrong data is a problem of its own, which has the buttons.
-        boolean elsewhere = cause.is(Code.VOLUME_ELSEWHERE);
+        boolean onOtherNode = cause.is(Code.VOLUME_ELSEWHERE);
         if (volume != null
                 && (isChanging(state, volume)
-                        || (elsewhere && VolumeAdvice.of(state, volume).isPresent()))) {
+                        || (onOtherNode && VolumeAdvice.of(state, volume).isPresent()))) {
             return recovery(state, volume);
         }
         boolean movable = state.nodesWithVolume(name).stream()
@@ -135,7 +135,9 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                         .equals(List.of(true))
                 && state.nodes().size() > 1;
         return List.of(
-                elsewhere && movable ? onVolume("Move the volume…", name, name, "move") : link("See the volume", page));
+                onOtherNode && movable
+                        ? onVolume("Move the volume…", name, name, "move")
+                        : link("See the volume", page));
     }
 
     /** The ways out for a volume that its tasks cannot use, unless one has been chosen. */

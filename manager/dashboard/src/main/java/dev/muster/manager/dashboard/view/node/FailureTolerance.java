@@ -114,8 +114,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
     }
 
     private static Optional<FailureTolerance> pinned(
-            ClusterState state, Service service, RoomElsewhere elsewhere, Set<Slot> failingOver) {
-        List<Node> fitting = elsewhere.firstSuitable();
+            ClusterState state, Service service, RoomElsewhere otherNodes, Set<Slot> failingOver) {
+        List<Node> fitting = otherNodes.firstSuitable();
         String name = service.getSpec().getAnnotations().getName();
         long replicas = Replicas.of(service.getSpec());
         if (fitting.size() == 1 && replicas > 0) {
@@ -128,8 +128,8 @@ public record FailureTolerance(Kind kind, String node, String service) {
         boolean mayMove = RoomElsewhere.restarts(service)
                 && service.getSpec().getTask().getContainer().getMountsCount() == 0;
         if (mayMove
-                && elsewhere.room(fitting.getFirst()) >= replicas
-                && elsewhere.room(fitting.getLast()) >= replicas) {
+                && otherNodes.room(fitting.getFirst()) >= replicas
+                && otherNodes.room(fitting.getLast()) >= replicas) {
             return Optional.empty();
         }
         Set<String> checked = new HashSet<>();
@@ -147,7 +147,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
                 return Optional.of(new FailureTolerance(Kind.NO_RESTART, node, name));
             }
             if (checked.add(task.getNodeId())
-                    && !elsewhere.hasRoom(
+                    && !otherNodes.hasRoom(
                             task.getNodeId(), state.load(task.getNodeId()).activeOf(service.getId()))) {
                 return Optional.of(new FailureTolerance(Kind.PINNED, node, name));
             }
