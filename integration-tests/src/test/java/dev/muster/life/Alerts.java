@@ -122,10 +122,13 @@ final class Alerts {
 
     /** A lost task rightly rolls a release back. An operator dismisses that, and releases again. */
     List<Runnable> dismissals() {
-        return problems().stream()
+        var problems = problems();
+        if (!causes.contains("") && !earlierCauses.contains("")) {
+            return List.of();
+        }
+        return problems.stream()
                 .filter(problem -> Set.of("deploy", "update")
                         .contains(problem.path("Topic").asText()))
-                .filter(_ -> causes.contains("") || earlierCauses.contains(""))
                 .<Runnable>map(problem -> () -> life.type("muster status --dismiss " + name(problem)))
                 .toList();
     }

@@ -306,7 +306,7 @@ final class Ledger {
                 || reported.tasks(WRITER).stream()
                         .anyMatch(task -> task.path("DesiredState").asText().equals("running")
                                 && task.at("/Status/Err").asText().contains("which has failed"));
-        return Optional.<Runnable>of(() -> deploy("--prune").ok()).filter(_ -> stuck);
+        return stuck ? Optional.of(() -> deploy("--prune").ok()) : Optional.empty();
     }
 
     /** A backup that has failed is tried again later than the promises are awaited. */

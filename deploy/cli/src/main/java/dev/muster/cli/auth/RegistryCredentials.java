@@ -79,9 +79,11 @@ public final class RegistryCredentials {
      */
     public Optional<SetRegistryLoginRequest> login(String registry) {
         String key = registry.equals(ImageReference.DOCKER_HUB) ? DOCKER_HUB_KEY : registry;
-        return ofAuths(ofVariable, key)
-                .or(() -> config.section("credHelpers").containsKey(key) ? Optional.empty() : find(key))
-                .filter(auth -> auth.containsKey("password"))
+        var found = ofAuths(ofVariable, key);
+        if (found.isEmpty() && !config.section("credHelpers").containsKey(key)) {
+            found = find(key);
+        }
+        return found.filter(auth -> auth.containsKey("password"))
                 .map(auth -> SetRegistryLoginRequest.newBuilder()
                         .setName(registry)
                         .setUsername(text(auth.get("username")))

@@ -60,14 +60,16 @@ final class BackupList {
     }
 
     private static Stream<Row> rows(Volume volume) {
+        var backups = volume.getBackupsList().stream().map(backup -> row(volume, backup));
+        if (!volume.hasBackupFailure()) {
+            return backups;
+        }
         var failure = volume.getBackupFailure();
         var failed = row(volume, failure.getAt(), failure.getNode(), 0)
                 .with("Size", "")
                 .with("Snapshot", "")
                 .with("Result", "failed: " + ShownText.line(failure.getMessage()));
-        return Stream.concat(
-                volume.getBackupsList().stream().map(backup -> row(volume, backup)),
-                Stream.of(failed).filter(_ -> volume.hasBackupFailure()));
+        return Stream.concat(backups, Stream.of(failed));
     }
 
     private static Row row(Volume volume, VolumeBackup backup) {

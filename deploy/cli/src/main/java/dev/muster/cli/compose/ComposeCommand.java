@@ -95,9 +95,9 @@ public final class ComposeCommand {
             TlsFiles tls = remote.tls();
             var line = compose.command();
             line.add(tls.verified() ? "--tlsverify" : "--tls");
-            tls.authority()
-                    .filter(_ -> tls.verified())
-                    .ifPresent(file -> line.addAll(List.of("--tlscacert", file.toString())));
+            if (tls.verified()) {
+                tls.authority().ifPresent(file -> line.addAll(List.of("--tlscacert", file.toString())));
+            }
             tls.certificate().ifPresent(file -> line.addAll(List.of("--tlscert", file.toString())));
             tls.key().ifPresent(file -> line.addAll(List.of("--tlskey", file.toString())));
         }

@@ -52,15 +52,14 @@ record AddPlan(
         String address = advertise.of(host);
         List<String> warnings = new ArrayList<>(namesakes(host, address, nodes));
         List<Deb> install = install(host);
-        install.stream()
-                .findFirst()
-                .map(Deb::version)
-                .or(host::installed)
-                .filter(version -> !version.isOfCommit(manager.getGitCommit()))
-                .filter(_ -> !manager.getGitCommit().equals("unknown"))
-                .ifPresent(version -> warnings.add(
-                        "its package " + version + " is a different build from the manager's (" + manager.getGitCommit()
-                                + "): to install the same build on all nodes, run 'muster node upgrade'"));
+        Optional<PackageVersion> version = install.isEmpty()
+                ? host.installed()
+                : Optional.of(install.getFirst().version());
+        String commit = manager.getGitCommit();
+        if (version.isPresent() && !version.get().isOfCommit(commit) && !commit.equals("unknown")) {
+            warnings.add("its package " + version.get() + " is a different build from the manager's (" + commit
+                    + "): to install the same build on all nodes, run 'muster node upgrade'");
+        }
         return new Join(host, address, install, warnings);
     }
 

@@ -51,8 +51,8 @@ record UpgradePlan(Packages packages, PackageVersion version) {
                                 ? "its daemon does not respond: see 'systemctl status musterd' there"
                                 : "Muster is not installed on the host " + host.name()));
         boolean locked = daemon.getState() == LocalNodeState.LOCAL_LOCKED;
-        Node node = lockedManager(host, nodes)
-                .filter(_ -> locked)
+        Optional<Node> lockedNode = locked ? lockedManager(host, nodes) : Optional.empty();
+        Node node = lockedNode
                 .or(() -> AddPlan.member(daemon, nodes))
                 .orElseThrow(() -> new CommandFailure("the host " + host.name() + " is not in a cluster"));
         if (expected.isPresent() && !expected.get().getId().equals(node.getId())) {

@@ -118,7 +118,7 @@ final class Convergence {
         }
         boolean resting = now.tasks().stream().noneMatch(TaskStates::active)
                 && now.tasks().stream().anyMatch(Convergence::isComplete);
-        return new View(view.lines(), view.converged(), view.end().or(() -> update.filter(_ -> resting)));
+        return resting && view.end().isEmpty() ? new View(view.lines(), view.converged(), update) : view;
     }
 
     /** Evaluates the state of a rolling update. */

@@ -86,11 +86,15 @@ public final class Progress {
 
     private static View rebalancing(Snapshot now) {
         var status = now.service().getRebalance();
+        var lines =
+                List.of(new View.Line("tasks", status.getMoved() + " moved, " + status.getMovesCount() + " moving"));
+        if (!status.hasEndedAt()) {
+            return new View(lines, false, Optional.empty());
+        }
         View.End end = status.getErr().isEmpty()
                 ? new View.End.Done("the tasks are spread evenly over the nodes that can take them")
                 : new View.End.Failed("the rebalancing stopped early: " + status.getErr(), Optional.empty());
-        var line = new View.Line("tasks", status.getMoved() + " moved, " + status.getMovesCount() + " moving");
-        return new View(List.of(line), status.hasEndedAt(), Optional.of(end).filter(_ -> status.hasEndedAt()));
+        return new View(lines, true, Optional.of(end));
     }
 
     private static View stopping(Snapshot now) {

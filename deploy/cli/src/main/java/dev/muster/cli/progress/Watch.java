@@ -42,7 +42,7 @@ public final class Watch {
         var watch = new Watch(invocation, true).started();
         Optional<View.End> done = Optional.of(new View.End.Done(""));
         try (var _ = new InterruptMessage(invocation, false, command, INTERRUPTED)) {
-            watch.until(() -> new View(List.of(), false, done.filter(_ -> ended.getAsBoolean())));
+            watch.until(() -> new View(List.of(), false, ended.getAsBoolean() ? done : Optional.empty()));
         } catch (DaemonFailure | UnreachableFailure failure) {
             throw new CommandFailure(lostContact(failure, command));
         }

@@ -22,9 +22,11 @@ import java.util.Optional;
 record LogTarget(LogSelector selector, boolean tty) {
 
     static LogTarget named(Invocation invocation, String name) {
-        return service(invocation, name)
-                .map(service -> of(LogSelector.newBuilder().addServiceIds(service.getId()), service))
-                .or(() -> task(invocation, name))
+        var service = service(invocation, name);
+        if (service.isPresent()) {
+            return of(LogSelector.newBuilder().addServiceIds(service.get().getId()), service.get());
+        }
+        return task(invocation, name)
                 .or(() -> displayed(invocation, name))
                 .orElseThrow(() ->
                         new CommandFailure("no such task or service: " + name + LikelyService.hint(invocation, name)));

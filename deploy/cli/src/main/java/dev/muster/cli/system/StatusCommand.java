@@ -140,9 +140,9 @@ public final class StatusCommand {
         }
         for (var address : health.getAddressesList()) {
             lines.add("ADDRESS  " + AddressCommands.sentence(address));
-            address.getProblemsList().stream()
-                    .filter(_ -> health.getProblemsCount() == 0)
-                    .forEach(line -> lines.add(INDENT + line));
+            if (health.getProblemsCount() == 0) {
+                address.getProblemsList().forEach(line -> lines.add(INDENT + line));
+            }
         }
         if (health.getProblemsCount() == 0) {
             // For a short time after a change, an obstacle to a failover is shown but is not a problem yet.

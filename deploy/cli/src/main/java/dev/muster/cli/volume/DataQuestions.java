@@ -85,26 +85,32 @@ final class DataQuestions {
         if (!Consent.isNeeded(invocation)) {
             return;
         }
+        loss(invocation, name, route)
+                .ifPresent(text -> Consent.require(invocation, List.of(text), "Remove " + name + "?"));
+    }
+
+    private static Optional<String> loss(Invocation invocation, String name, Route route) {
         var self = Queries.self(invocation.daemon());
         var start = "This deletes the data of volume " + name + " on " + self.getHostname();
-        Optional<String> loss;
         try {
-            loss = self.getControlAvailable()
-                    ? StorageProgress.list(invocation).getVolumesList().stream()
-                            .filter(one ->
-                                    one.getName().equals(name) && one.getHome().equals(self.getNodeId()))
-                            .findFirst()
-                            .map(volume -> start + ", which is its newest. " + copies(invocation, volume))
-                    : Optional.of(
-                                    start
-                                            + ", which may be its newest. `muster volume status` on a manager lists its copies.")
-                            .filter(_ -> VolumeLabels.POLICY.stream()
-                                    .anyMatch(invocation.get(route).textMap("Labels")::containsKey));
+            if (self.getControlAvailable()) {
+                return StorageProgress.list(invocation).getVolumesList().stream()
+                        .filter(one ->
+                                one.getName().equals(name) && one.getHome().equals(self.getNodeId()))
+                        .findFirst()
+                        .map(volume -> start + ", which is its newest. " + copies(invocation, volume));
+            }
+            var labels = invocation.get(route).textMap("Labels");
+            if (VolumeLabels.POLICY.stream().noneMatch(labels::containsKey)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    start + ", which may be its newest. `muster volume status` on a manager lists its copies.");
         } catch (DaemonFailure failure) {
-            loss = Optional.of(start + ". Its copies are not known: " + failure.daemonMessage())
-                    .filter(_ -> !failure.isNotFound());
+            return failure.isNotFound()
+                    ? Optional.empty()
+                    : Optional.of(start + ". Its copies are not known: " + failure.daemonMessage());
         }
-        loss.ifPresent(text -> Consent.require(invocation, List.of(text), "Remove " + name + "?"));
     }
 
     private static String copies(Invocation invocation, Volume volume) {

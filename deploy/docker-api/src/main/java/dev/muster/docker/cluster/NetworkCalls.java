@@ -60,15 +60,14 @@ record NetworkCalls(NodeNetworks here, Supplier<Calls> manager) {
             return GetNetworkResponse.newBuilder().setNetwork(own.get()).build();
         }
         try {
-            return cluster()
-                    .map(calls -> calls.call(
-                            ControlCalls.getNetwork(),
-                            GetNetworkRequest.newBuilder().setId(reference).build()))
-                    .or(() -> here.findAssigned(reference)
-                            .map(network -> GetNetworkResponse.newBuilder()
-                                    .setNetwork(network)
-                                    .build()))
+            var cluster = cluster();
+            if (cluster.isPresent()) {
+                var request = GetNetworkRequest.newBuilder().setId(reference).build();
+                return cluster.get().call(ControlCalls.getNetwork(), request);
+            }
+            var assigned = here.findAssigned(reference)
                     .orElseThrow(() -> new RpcFailure(RpcCode.NOT_FOUND, "network " + reference + " not found"));
+            return GetNetworkResponse.newBuilder().setNetwork(assigned).build();
         } catch (RpcFailure e) {
             throw e.code() == RpcCode.NOT_FOUND && own.isPresent()
                     ? new RpcFailure(

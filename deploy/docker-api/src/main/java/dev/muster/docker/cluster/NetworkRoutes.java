@@ -78,7 +78,9 @@ record NetworkRoutes(ManagerRoutes routes, NodeNetworks here, InstantSource cloc
             throw new HttpFailure(404, "network " + request.id() + " not found");
         }
         var json = here.json(network).put("Containers", here.containers().apply(network.getId()));
-        calls.cluster().filter(_ -> !NetworkDriver.isLocal(network.getSpec())).ifPresent(cluster -> {
+        var manager = calls.cluster();
+        if (manager.isPresent() && !NetworkDriver.isLocal(network.getSpec())) {
+            var cluster = manager.get();
             var use = new NetworkUse(
                     network,
                     cluster.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
@@ -91,7 +93,7 @@ record NetworkRoutes(ManagerRoutes routes, NodeNetworks here, InstantSource cloc
             if (request.isOn("verbose")) {
                 addServices(cluster, use, json);
             }
-        });
+        }
         return json.node();
     }
 

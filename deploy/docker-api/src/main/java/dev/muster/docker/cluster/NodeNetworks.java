@@ -77,17 +77,18 @@ public record NodeNetworks(
 
     /** Finds a predefined or an assigned network by its name, its id, or a prefix that only its id has. */
     Optional<Network> findAssigned(String reference) {
+        var predefined = PredefinedNetwork.of(reference);
+        if (predefined.isPresent()) {
+            return Optional.of(predefined.get().network());
+        }
         var all = assigned.get();
+        var named = all.stream()
+                .filter(network -> network.getSpec().getAnnotations().getName().equals(reference))
+                .findFirst();
         var byId = all.stream()
                 .filter(network -> network.getId().startsWith(reference))
                 .toList();
-        return PredefinedNetwork.of(reference)
-                .map(PredefinedNetwork::network)
-                .or(() -> all.stream()
-                        .filter(network ->
-                                network.getSpec().getAnnotations().getName().equals(reference))
-                        .findFirst())
-                .or(() -> byId.size() == 1 ? Optional.of(byId.getFirst()) : Optional.empty());
+        return named.isEmpty() && byId.size() == 1 ? Optional.of(byId.getFirst()) : named;
     }
 
     /** A network in Docker's form. */

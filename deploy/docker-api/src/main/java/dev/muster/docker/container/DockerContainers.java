@@ -122,8 +122,9 @@ public final class DockerContainers {
         }
         var segments = request.exchange().path().split("/", -1);
         segments[ID_SEGMENT] = location.containerId();
-        var action =
-                Optional.of(route.rule().action()).filter(_ -> route.rule().recorded() == Recorded.CONTAINER_ACTION);
+        var rule = route.rule();
+        Optional<String> action =
+                rule.recorded() == Recorded.CONTAINER_ACTION ? Optional.of(rule.action()) : Optional.empty();
         location.serve(request.exchange(), String.join("/", segments), action);
     }
 
@@ -141,10 +142,12 @@ public final class DockerContainers {
     /** A full name or id is looked up on this node first, which works even if no other node answers. */
     private ContainerLocation locate(String reference) {
         try {
-            return containers
-                    .exactTask(reference)
-                    .<ContainerLocation>map(found -> new Local(found.task()))
-                    .or(() -> manager.get().flatMap(control -> inCluster(control, reference)))
+            var own = containers.exactTask(reference);
+            if (own.isPresent()) {
+                return new Local(own.get().task());
+            }
+            return manager.get()
+                    .flatMap(control -> inCluster(control, reference))
                     .orElseGet(() -> new Local(containers.get(reference).task()));
         } catch (ContainerFailure e) {
             throw new HttpFailure(ContainerApi.status(e), String.valueOf(e.getMessage()));

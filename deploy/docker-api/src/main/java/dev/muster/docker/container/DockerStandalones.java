@@ -162,17 +162,15 @@ record DockerStandalones(
      * a container needs it.
      */
     private Optional<Network> overlay(DockerRequest request) {
+        var control = manager.get();
+        if (control.isEmpty()
+                || PredefinedNetwork.of(request.id()).isPresent()
+                || containers.node().networks().local().find(request.id()).isPresent()) {
+            return Optional.empty();
+        }
         var get = GetNetworkRequest.newBuilder().setId(request.id()).build();
-        return manager.get()
-                .filter(_ -> PredefinedNetwork.of(request.id()).isEmpty()
-                        && containers
-                                .node()
-                                .networks()
-                                .local()
-                                .find(request.id())
-                                .isEmpty())
-                .map(control -> new Calls(control, request.exchange().caller()))
-                .map(calls -> calls.call(ControlCalls.getNetwork(), get).getNetwork());
+        var calls = new Calls(control.get(), request.exchange().caller());
+        return Optional.of(calls.call(ControlCalls.getNetwork(), get).getNetwork());
     }
 
     private static Set<String> names(Optional<Network> overlay) {

@@ -42,12 +42,12 @@ final class LocalPrograms {
                             .or(() -> failure.map(_ -> "does not run"))
                             .orElse(""))
                     .setPurpose(tool.purpose());
-            tool.problem(found)
-                    .or(() -> failure)
-                    .filter(_ -> inUse.contains(tool))
-                    .ifPresent(problem -> answer.addWarnings(tool.purpose()
-                            // An old process may go on serving.
-                            + (tool == Tool.HAPROXY ? " may" : "") + " fail on this node, because " + problem));
+            var problem = tool.problem(found).or(() -> failure);
+            if (problem.isPresent() && inUse.contains(tool)) {
+                // An old process may go on serving.
+                String may = tool == Tool.HAPROXY ? " may" : "";
+                answer.addWarnings(tool.purpose() + may + " fail on this node, because " + problem.get());
+            }
         }
     }
 

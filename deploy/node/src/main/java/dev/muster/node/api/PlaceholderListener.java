@@ -64,11 +64,13 @@ final class PlaceholderListener implements AutoCloseable {
         return switch (state) {
             case LOCAL_LOCKED -> Optional.of(PlaceholderPage.Reason.LOCKED);
             case LOCAL_PENDING, LOCAL_ERROR ->
-                Optional.of(PlaceholderPage.Reason.STARTING).filter(_ -> manager);
-            case LOCAL_ACTIVE ->
-                manager
-                        ? Optional.of(PlaceholderPage.Reason.STARTING)
-                        : Optional.of(PlaceholderPage.Reason.DEMOTED).filter(_ -> served);
+                manager ? Optional.of(PlaceholderPage.Reason.STARTING) : Optional.empty();
+            case LOCAL_ACTIVE -> {
+                if (manager) {
+                    yield Optional.of(PlaceholderPage.Reason.STARTING);
+                }
+                yield served ? Optional.of(PlaceholderPage.Reason.DEMOTED) : Optional.empty();
+            }
             default -> Optional.empty();
         };
     }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -126,13 +125,15 @@ public final class ContainerOptions {
 
     private static AddressPool pool(String text) {
         var parts = POOL.matcher(text);
-        return Optional.of(parts)
-                .filter(Matcher::matches)
-                .flatMap(_ -> Subnet.parse(parts.group(1)))
-                .map(base -> new AddressPool(base, Integer.parseInt(parts.group(2))))
-                .filter(pool -> pool.prefixBits() >= pool.base().prefixBits())
-                .orElseThrow(() -> new IllegalArgumentException("address pool '" + text
-                        + "' must be like base=172.80.0.0/16,size=24, with a size of at most 29"));
+        Optional<Subnet> base = parts.matches() ? Subnet.parse(parts.group(1)) : Optional.empty();
+        if (base.isPresent()) {
+            var pool = new AddressPool(base.get(), Integer.parseInt(parts.group(2)));
+            if (pool.prefixBits() >= base.get().prefixBits()) {
+                return pool;
+            }
+        }
+        throw new IllegalArgumentException(
+                "address pool '" + text + "' must be like base=172.80.0.0/16,size=24, with a size of at most 29");
     }
 
     private DnsConfig dns() {

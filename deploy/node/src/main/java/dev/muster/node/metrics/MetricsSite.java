@@ -24,9 +24,10 @@ public final class MetricsSite implements AutoCloseable {
      * @throws IllegalArgumentException if the given address is invalid, or the token file contains no token
      */
     public MetricsSite(DaemonOptions options, MetricsRoutes pages) {
-        this.address = Optional.of(options.metricsAddress)
-                .filter(_ -> options.metricsPort() != 0)
-                .map(given -> HostPort.parse(given, DaemonOptions.METRICS_PORT).resolve("--metrics-addr " + given));
+        String given = options.metricsAddress;
+        this.address = options.metricsPort() == 0
+                ? Optional.empty()
+                : Optional.of(HostPort.parse(given, DaemonOptions.METRICS_PORT).resolve("--metrics-addr " + given));
         var router = new Router(TokenAccess.of(Optional.ofNullable(options.metricsTokenFile)));
         pages.addTo(router);
         this.http = address.map(_ -> new HttpServer(router));

@@ -170,12 +170,13 @@ public final class Dashboard implements Handler {
 
     /** Refuses cross-site requests. Browsers send the origin of a request; other programs need not. */
     private static void requireOwnPage(Exchange exchange) {
-        boolean own = exchange.header("Sec-Fetch-Site")
-                .map(site -> site.equals("same-origin"))
-                .or(() -> exchange.header("Origin")
-                        .map(origin -> origin.equals(
-                                "https://" + exchange.header("Host").orElse(""))))
-                .orElse(true);
+        var site = exchange.header("Sec-Fetch-Site");
+        var origin = exchange.header("Origin");
+        boolean own = site.isPresent()
+                ? site.get().equals("same-origin")
+                : origin.isEmpty()
+                        || origin.get()
+                                .equals("https://" + exchange.header("Host").orElse(""));
         if (!own) {
             throw new HttpFailure(403, "this request comes from another site: nothing was done");
         }

@@ -109,11 +109,11 @@ public final class FailureWatch implements AutoCloseable {
                 ? ended(after).map(Task::getId).toList()
                 : update.touched().ids(Kind.KIND_TASK);
         for (String id : tasks) {
-            after.task(id)
-                    .filter(task -> ExitTexts.isFailure(after, task))
-                    .filter(_ ->
-                            update.before().task(id).filter(TaskStates::ended).isEmpty())
-                    .ifPresent(task -> note(after, task, clock.instant()));
+            var failed = after.task(id).filter(task -> ExitTexts.isFailure(after, task));
+            if (failed.isPresent()
+                    && update.before().task(id).filter(TaskStates::ended).isEmpty()) {
+                note(after, failed.get(), clock.instant());
+            }
         }
     }
 

@@ -115,13 +115,15 @@ record RecipeActions(Calls calls, Views.View cluster, SecureRandom random) {
         if (RecipeView.exists(state, stack)) {
             return Optional.of(new Refusal("The stack " + stack + " exists already. Choose another name."));
         }
-        return RecipeView.oldVolume(state, recipe, stack)
-                .map(volume -> new Refusal(
-                        "The volume " + volume + " still has the data of an earlier stack"
-                                + (recipe == Recipe.APP ? ", and its database would not accept a new password" : "")
-                                + ". Choose another name, or remove the volume if you no longer need its data.",
-                        volume))
-                .or(() -> recipe == Recipe.APP ? mistake(form).map(Refusal::new) : Optional.empty());
+        var volume = RecipeView.oldVolume(state, recipe, stack);
+        if (volume.isPresent()) {
+            return Optional.of(new Refusal(
+                    "The volume " + volume.get() + " still has the data of an earlier stack"
+                            + (recipe == Recipe.APP ? ", and its database would not accept a new password" : "")
+                            + ". Choose another name, or remove the volume if you no longer need its data.",
+                    volume.get()));
+        }
+        return recipe == Recipe.APP ? mistake(form).map(Refusal::new) : Optional.empty();
     }
 
     /** The values go into the stack file as they are, so nothing else may pass. */

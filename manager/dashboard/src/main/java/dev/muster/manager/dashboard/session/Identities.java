@@ -23,10 +23,14 @@ public final class Identities implements Gate.Callers {
     @Override
     public HttpCaller of(Exchange exchange) {
         String address = address(exchange);
-        return sessions.callerByLink(exchange, address)
-                .or(() -> byProxy(exchange))
-                .or(() -> maySignIn(exchange) ? sessions.caller(exchange, address) : Optional.empty())
-                .orElseThrow(() -> maySignIn(exchange) ? new HttpFailure(401, "sign in first") : notThroughProxy());
+        var caller = sessions.callerByLink(exchange, address).or(() -> byProxy(exchange));
+        if (caller.isPresent()) {
+            return caller.get();
+        }
+        if (!maySignIn(exchange)) {
+            throw notThroughProxy();
+        }
+        return sessions.caller(exchange, address).orElseThrow(() -> new HttpFailure(401, "sign in first"));
     }
 
     /** The caller of a request that has passed the gate, with their session. */

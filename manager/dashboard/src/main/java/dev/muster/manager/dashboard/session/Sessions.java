@@ -171,11 +171,13 @@ public final class Sessions {
             return Optional.of(new HttpCaller("root", UserRole.ADMIN, address));
         }
         ClusterState known = state.get();
-        return session.given()
-                .or(() -> known.userNamed(session.name())
-                        .filter(user -> session.isOf(user) && !SecondFactors.isMissing(known, user))
-                        .flatMap(user -> UserRole.of(user.getRole())))
-                .map(role -> new HttpCaller(session.name(), role, address));
+        Optional<UserRole> role = session.given();
+        if (role.isEmpty()) {
+            role = known.userNamed(session.name())
+                    .filter(user -> session.isOf(user) && !SecondFactors.isMissing(known, user))
+                    .flatMap(user -> UserRole.of(user.getRole()));
+        }
+        return role.map(found -> new HttpCaller(session.name(), found, address));
     }
 
     /** Whether this user was signed in with this browser before, and has not signed out. */
@@ -211,13 +213,11 @@ public final class Sessions {
     private Optional<Used> sealed(String cookie) {
         int end = Math.max(0, cookie.lastIndexOf('.'));
         String text = cookie.substring(0, end);
-        return Optional.of(text)
-                .filter(_ -> same(cookie.substring(end), "." + seal("cookie", text)))
-                .map(_ -> {
-                    Session session = Session.parse(text);
-                    String last = text.substring(text.lastIndexOf('.') + 1);
-                    return new Used(session, Instant.ofEpochMilli(Long.parseLong(last)));
-                });
+        if (!same(cookie.substring(end), "." + seal("cookie", text))) {
+            return Optional.empty();
+        }
+        String last = text.substring(text.lastIndexOf('.') + 1);
+        return Optional.of(new Used(Session.parse(text), Instant.ofEpochMilli(Long.parseLong(last))));
     }
 
     private synchronized boolean isEnded(Session session) {

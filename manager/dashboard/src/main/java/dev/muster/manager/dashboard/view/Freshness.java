@@ -78,7 +78,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean readOnl
 
     /** The time of the data on a page, if it is old. */
     Optional<Instant> asOf() {
-        return contact.leaderless().filter(_ -> readOnly);
+        return readOnly ? contact.leaderless() : Optional.empty();
     }
 
     /** The summary of the whole cluster while the data is old: the managers are all that is known. */

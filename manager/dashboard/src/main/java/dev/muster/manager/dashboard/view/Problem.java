@@ -68,13 +68,12 @@ public record Problem(
     /** The reason of a lost node leaves out the services, which are listed under it. */
     public static Problem of(PageModel model, ProblemGroup group) {
         var cause = group.cause();
-        var why = model.state()
-                .node(cause.getId())
-                .filter(node -> !NodeHealth.isConnected(node))
-                .filter(_ -> group.effects().stream().anyMatch(effect -> effect.getTopic() == Topic.SERVICE))
-                .map(node ->
-                        (NodeHealth.why(node, model.now()) + " " + LostNodes.host(model.state(), node.getId())).strip())
-                .orElse(cause.getWhy());
+        String why = cause.getWhy();
+        var lost = model.state().node(cause.getId()).filter(node -> !NodeHealth.isConnected(node));
+        if (lost.isPresent() && group.effects().stream().anyMatch(effect -> effect.getTopic() == Topic.SERVICE)) {
+            var node = lost.get();
+            why = (NodeHealth.why(node, model.now()) + " " + LostNodes.host(model.state(), node.getId())).strip();
+        }
         return of(model, cause, why, group.mark()).withEffects(model, group.effects());
     }
 

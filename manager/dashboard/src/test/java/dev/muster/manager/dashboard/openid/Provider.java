@@ -65,8 +65,9 @@ final class Provider implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         http.createContext("/.well-known/openid-configuration", exchange -> {
-            proxyLogin = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Proxy-Authorization"))
-                    .filter(_ -> exchange.getRequestURI().isAbsolute());
+            proxyLogin = exchange.getRequestURI().isAbsolute()
+                    ? Optional.ofNullable(exchange.getRequestHeaders().getFirst("Proxy-Authorization"))
+                    : Optional.empty();
             answer(exchange, 200, description());
         });
         http.createContext("/keys", exchange -> answer(exchange, 200, new JWKSet(key.toPublicJWK()).toJSONObject()));

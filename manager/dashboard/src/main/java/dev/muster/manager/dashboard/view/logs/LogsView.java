@@ -65,17 +65,16 @@ public record LogsView(
         boolean times = !options.text("times").equals("off");
         ClusterState state = model.state();
         Optional<String> unknown = unknown(state, query);
-        String problem = query.problem(model.now())
-                // A service's tab has the service's summary, which does not say it.
-                .or(() -> unknown.filter(_ -> !service.isEmpty()).map(name -> "There is no " + name + "."))
-                .orElse("");
+        // A service's tab has the service's summary, which does not say it.
+        String missing = unknown.isPresent() && !service.isEmpty() ? "There is no " + unknown.get() + "." : "";
+        String problem = query.problem(model.now()).orElse(missing);
+        List<ServiceHealth> choices = service.isEmpty() ? model.services() : List.of();
         boolean readable = !query.isEmpty() && unknown.isEmpty() && problem.isEmpty();
         return new LogsView(
                 summary(query, unknown),
                 query,
                 chips(asked, displayOptions(wrap, times)),
-                model.services().stream()
-                        .filter(_ -> service.isEmpty())
+                choices.stream()
                         .map(ServiceHealth::name)
                         .sorted()
                         .limit(MAX_CHOICES)

@@ -93,8 +93,11 @@ public record Payload(Kind kind, String id, Meta meta, Annotations annotations, 
         var inTasks = state.servicesUsing(key()).values().stream()
                 .filter(service -> !service.getPendingDelete())
                 .map(UsedBy::name);
-        var inRoutes = state.secret(id).filter(_ -> kind == Kind.KIND_SECRET).stream()
-                .flatMap(secret -> RouteSecrets.userNames(state, secret, Set.of()).stream());
+        if (kind != Kind.KIND_SECRET) {
+            return inTasks.toList();
+        }
+        var inRoutes =
+                state.secret(id).stream().flatMap(secret -> RouteSecrets.userNames(state, secret, Set.of()).stream());
         return Stream.concat(inTasks, inRoutes).toList();
     }
 }

@@ -43,20 +43,16 @@ public record RevisionResult(Mark mark, String word, String detail, boolean fail
                 .map(task -> "Last failure: " + ExitTexts.brief(state, task) + ".")
                 .orElse("");
         boolean worked = tasks.stream().anyMatch(task -> hasWorked(state, task));
-        var failed = Optional.of(new RevisionResult(Mark.BAD, "Its tasks failed", failure, true))
-                .filter(_ -> !worked && !failure.isEmpty());
+        Optional<RevisionResult> failed = worked || failure.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RevisionResult(Mark.BAD, "Its tasks failed", failure, true));
         if (version.getCurrent()) {
             boolean restored = !service.getUpdateStatus().getRollbackCause().isEmpty();
-            return underWay(service, failure)
-                    .or(() -> failed)
-                    .orElse(
-                            worked
-                                    ? new RevisionResult(
-                                            Mark.OK,
-                                            "Rolled out",
-                                            restored ? "An automatic rollback returned to it." : failure,
-                                            false)
-                                    : new RevisionResult(Mark.NEUTRAL, "No task runs it", "", false));
+            String note = restored ? "An automatic rollback returned to it." : failure;
+            var settled = worked
+                    ? new RevisionResult(Mark.OK, "Rolled out", note, false)
+                    : new RevisionResult(Mark.NEUTRAL, "No task runs it", "", false);
+            return underWay(service, failure).orElse(failed.orElse(settled));
         }
         if (service.getPreStart().getUnpreparedRevisionsList().contains(version.getRevision())) {
             return new RevisionResult(Mark.WARN, "Its pre_start never succeeded", "", true);
@@ -125,7 +121,6 @@ public record RevisionResult(Mark mark, String word, String detail, boolean fail
         boolean updating = status.getState() == UpdateStatus.State.UPDATING
                 || status.getState() == UpdateStatus.State.ROLLBACK_STARTED
                 || Hooks.isUnfinished(service);
-        return Optional.of(new RevisionResult(Mark.RUN, "In progress", failure, false))
-                .filter(_ -> updating);
+        return updating ? Optional.of(new RevisionResult(Mark.RUN, "In progress", failure, false)) : Optional.empty();
     }
 }

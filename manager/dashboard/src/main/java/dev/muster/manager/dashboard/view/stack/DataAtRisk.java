@@ -101,33 +101,21 @@ public record DataAtRisk(
         boolean target = StorageHealth.hasTarget(state);
         // A host whose node is down may still take writes.
         Instant end = model.now();
-        boolean scheduled = !volume.getPolicy().getSchedule().isEmpty();
+
         boolean standby = volume.getPolicy().hasStandby();
-        boolean late = volume.hasBackupFailure() || VolumePolicies.overdue(volume, model.now());
-        Loss damaged = newest.ownBackup()
-                .map(backup -> new Loss(
-                        scheduled && !late ? Mark.OK : Mark.WARN,
-                        writes(backup.getAt(), end),
-                        "Backup from " + model.age(backup.getAt()).minute() + "." + next(model, volume),
-                        scheduled))
-                .orElseGet(() -> target && scheduled && !late && volume.hasBackupDueAt()
-                        ? beforeFirstBackup(model, status, volume)
-                        : new Loss(
-                                Mark.WARN,
-                                "Everything",
-                                target ? "No backup." + next(model, volume) : "No backup target.",
-                                scheduled));
-        Loss nodeFails = newest.standby()
-                .filter(_ -> newest.isUsableStandby())
-                .map(copy -> new Loss(
-                        standby && !volume.hasStandbyFailure() && !VolumePolicies.standbyLate(volume, model.now())
-                                ? Mark.OK
-                                : Mark.WARN,
-                        writes(copy.getAt(), end),
-                        (copy.getAside().isEmpty() ? "Standby copy on " : "Old copy on ") + status.getOtherNode() + ".",
-                        standby))
-                .orElseGet(() -> new Loss(damaged.mark(), damaged.amount(), withoutStandby(newest, status), standby));
+        Loss damaged = sinceBackup(model, status, newest, target);
         boolean standbyLate = VolumePolicies.standbyLate(volume, model.now());
+        Loss nodeFails;
+        if (newest.standby().isPresent() && newest.isUsableStandby()) {
+            var copy = newest.standby().get();
+            nodeFails = new Loss(
+                    standby && !volume.hasStandbyFailure() && !standbyLate ? Mark.OK : Mark.WARN,
+                    writes(copy.getAt(), end),
+                    (copy.getAside().isEmpty() ? "Standby copy on " : "Old copy on ") + status.getOtherNode() + ".",
+                    standby);
+        } else {
+            nodeFails = new Loss(damaged.mark(), damaged.amount(), withoutStandby(newest, status), standby);
+        }
         String stale = newest.noLongerUpdated()
                 .map(copy -> " That copy is " + model.age(copy.getAt()).span() + " old, and no longer updated.")
                 .orElse("");
@@ -154,6 +142,23 @@ public record DataAtRisk(
                         ? "backup" + volume.getId().replaceFirst("^[^@]*", "")
                         : "",
                 !target);
+    }
+
+    private static Loss sinceBackup(PageModel model, CopyStatus status, NewestCopy newest, boolean target) {
+        Volume volume = newest.volume();
+        boolean scheduled = !volume.getPolicy().getSchedule().isEmpty();
+        boolean onTime = scheduled && !volume.hasBackupFailure() && !VolumePolicies.overdue(volume, model.now());
+        var backup = newest.ownBackup();
+        if (backup.isPresent()) {
+            var at = backup.get().getAt();
+            String copy = "Backup from " + model.age(at).minute() + "." + next(model, volume);
+            return new Loss(onTime ? Mark.OK : Mark.WARN, writes(at, model.now()), copy, scheduled);
+        }
+        if (target && onTime && volume.hasBackupDueAt()) {
+            return beforeFirstBackup(model, status, volume);
+        }
+        return new Loss(
+                Mark.WARN, "Everything", target ? "No backup." + next(model, volume) : "No backup target.", scheduled);
     }
 
     private static Loss beforeFirstBackup(PageModel model, CopyStatus status, Volume volume) {

@@ -106,7 +106,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services, Optional<HealthProblem> worst) {
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
-        var problem = worst.filter(_ -> !mark(services).isTrouble());
+        Optional<HealthProblem> problem = mark(services).isTrouble() ? Optional.empty() : worst;
         return new Row(
                 name,
                 problem.map(Problems::mark).orElse(mark(services)),

@@ -93,19 +93,8 @@ public record TaskView(
                 Images.name(state.revision(task).getTask().getContainer().getImage()),
                 task.getRevision()
                         + (current == task.getRevision() ? "" : " (the service has revision " + current + ")"),
-                (task.getReplaces().isEmpty()
-                                ? slot.stream()
-                                        .filter(other -> BY_AGE.compare(other, task) < 0)
-                                        .max(BY_AGE)
-                                : state.task(task.getReplaces()))
-                        .map(other -> neighbour(state, other)),
-                slot.stream()
-                        .filter(other -> other.getReplaces().equals(task.getId()))
-                        .max(BY_AGE)
-                        .or(() -> slot.stream()
-                                .filter(other -> TaskStates.stopRequested(task) && BY_AGE.compare(other, task) > 0)
-                                .min(BY_AGE))
-                        .map(other -> neighbour(state, other)),
+                predecessor(state, task, slot).map(other -> neighbour(state, other)),
+                successor(task, slot).map(other -> neighbour(state, other)),
                 TaskSteps.of(task, model.now()),
                 task.getNetworksList().stream()
                         .map(attachment -> address(state, attachment))
@@ -139,6 +128,23 @@ public record TaskView(
     /** Whether it has or had a container, and so may have output and results of a health check. */
     public boolean hasContainer() {
         return !task.getStatus().getContainer().getContainerId().isEmpty();
+    }
+
+    private static Optional<Task> predecessor(ClusterState state, Task task, Collection<Task> slot) {
+        if (!task.getReplaces().isEmpty()) {
+            return state.task(task.getReplaces());
+        }
+        return slot.stream().filter(other -> BY_AGE.compare(other, task) < 0).max(BY_AGE);
+    }
+
+    private static Optional<Task> successor(Task task, Collection<Task> slot) {
+        var replacement = slot.stream()
+                .filter(other -> other.getReplaces().equals(task.getId()))
+                .max(BY_AGE);
+        if (replacement.isPresent() || !TaskStates.stopRequested(task)) {
+            return replacement;
+        }
+        return slot.stream().filter(other -> BY_AGE.compare(other, task) > 0).min(BY_AGE);
     }
 
     private static Summary summary(PageModel model, Task task, String name) {

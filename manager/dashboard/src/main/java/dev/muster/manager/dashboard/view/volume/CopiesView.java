@@ -44,8 +44,8 @@ public record CopiesView(Row state, List<Row> volumes) {
                 link,
                 status.getNode(),
                 status.getOtherNode(),
-                Optional.of(model.age(status.getOtherNodeAt())).filter(_ -> status.hasOtherNodeAt()),
-                Optional.of(model.age(status.getOutsideAt())).filter(_ -> status.hasOutsideAt()),
+                status.hasOtherNodeAt() ? Optional.of(model.age(status.getOtherNodeAt())) : Optional.empty(),
+                status.hasOutsideAt() ? Optional.of(model.age(status.getOutsideAt())) : Optional.empty(),
                 status.getProblemsList().stream().map(PageText::of).toList(),
                 status.getNotesList().stream().map(PageText::of).toList());
     }
