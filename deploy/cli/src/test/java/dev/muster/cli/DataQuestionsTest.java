@@ -123,7 +123,7 @@ class DataQuestionsTest {
 
     @Test
     void anOlderDaemonWithoutAPreviewIsNoReasonNotToAsk() {
-        daemon.refuse(StorageCalls.previewStorage(), 404, "not_found", "page not found");
+        daemon.refuse(StorageCalls.previewStorage(), 404, "", "page not found");
 
         assertThat(daemon.onTerminal("volume restore db", "n").out()).endsWith("Replace the data of db? [y/N] ");
     }

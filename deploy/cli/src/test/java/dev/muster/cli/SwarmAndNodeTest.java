@@ -83,21 +83,6 @@ class SwarmAndNodeTest {
     }
 
     @Test
-    void initSaysWhichFlagHelpsWhereTheAddressIsUnclear() {
-        daemon.refuse(
-                NodeCalls.init(),
-                400,
-                "invalid_argument",
-                "could not choose an IP address to advertise since this system has multiple addresses");
-        assertThat(daemon.run("swarm init"))
-                .isEqualTo(new Run(
-                        1,
-                        "",
-                        "Error response from daemon: could not choose an IP address to advertise since this system has"
-                                + " multiple addresses - specify one with --advertise-addr\n"));
-    }
-
-    @Test
     void initRefusesWhatItDoesNotUnderstand() {
         assertThat(daemon.run("swarm init --availability x").err())
                 .isEqualTo("invalid availability \"x\", only active, pause and drain are supported\n");

@@ -31,6 +31,7 @@ record CredentialProgram(Console console) {
     /** The credentials for a registry; empty if the helper does not know the registry. */
     Optional<Map<?, ?>> get(String name, String registry) {
         Output output = run(name, "get", registry);
+        // Docker's protocol for helpers has only these words for it.
         if (output.status() != 0 && output.text().contains("credentials not found")) {
             return Optional.empty();
         }

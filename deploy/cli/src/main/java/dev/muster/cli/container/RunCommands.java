@@ -128,6 +128,7 @@ final class RunCommands {
         }
     }
 
+    /** runc has only words for why a command does not start. Docker's client reads the same ones. */
     private static int exitCode(String words) {
         if (words.contains("executable file not found") || words.contains("no such file or directory")) {
             return NO_SUCH_COMMAND;

@@ -27,9 +27,6 @@ record AddPlan(
         Packages packages,
         VersionResponse manager) {
 
-    /** How the refusal of a host begins that has joined before. */
-    static final String MEMBER = "it is a member already";
-
     sealed interface Step {}
 
     /** The host is a node of the cluster already. */
@@ -87,7 +84,7 @@ record AddPlan(
     /** Labels that a member lacks are added, because an interrupted run may have left them out. Nothing else changes. */
     private void requireAsWanted(Node node, HostFacts host) {
         String name = NodeNames.of(node);
-        String member = MEMBER + ", as " + name + ", but ";
+        String member = "it is a member already, as " + name + ", but ";
         if (role.isPresent() && role.get() != node.getSpec().getRole()) {
             throw new CommandFailure(member
                     + (role.get() == NodeRole.ROLE_MANAGER

@@ -25,7 +25,7 @@ sealed interface Attempt<T> {
         try {
             return new Done<>(step.get());
         } catch (DaemonFailure failure) {
-            return new Failed<>(String.valueOf(failure.getMessage()).replace("Error response from daemon: ", ""));
+            return new Failed<>(failure.text());
         } catch (CommandFailure | UnreachableFailure failure) {
             return new Failed<>(String.valueOf(failure.getMessage()));
         }

@@ -114,7 +114,7 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         return target.map(ssh -> ssh.ssh(line)).orElse(line);
     }
 
-    /** Why a script failed, with what to do about the usual causes. */
+    /** Why a script failed, and what to do. ssh and sudo have one exit code for all causes, so their words decide. */
     String reason(Subprocess ended, String what) {
         String said = ended.err();
         if (ended.status() == SSH_FAILED && target.isPresent()) {

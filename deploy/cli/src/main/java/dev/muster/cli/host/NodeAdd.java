@@ -39,7 +39,8 @@ public final class NodeAdd {
     private final boolean autolock;
 
     /** What is to be done for one argument. */
-    private record Work(Target target, Attempt<Step> step) {}
+    /** @param refusedMember whether the host is a node already, but not as the user wants it */
+    private record Work(Target target, Attempt<Step> step, boolean refusedMember) {}
 
     private NodeAdd(Invocation invocation, AddPlan plan, Nodes nodes, Report report) {
         this.invocation = invocation;
@@ -120,8 +121,7 @@ public final class NodeAdd {
             switch (started.get(i).get().then(Supplier::get)) {
                 case Attempt.Done<String>(String text) -> report.result(name, text);
                 case Attempt.Failed<String>(String reason) -> {
-                    report.result(
-                            name, (reason.startsWith(AddPlan.MEMBER) ? "not changed: " : "not joined: ") + reason);
+                    report.result(name, (all.get(i).refusedMember() ? "not changed: " : "not joined: ") + reason);
                     status = 1;
                 }
             }
@@ -143,7 +143,8 @@ public final class NodeAdd {
                     .filter(earlier -> haveOneName(earlier.step(), step))
                     .findFirst();
             if (namesake.isEmpty()) {
-                all.add(new Work(targets.get(i), step));
+                all.add(new Work(
+                        targets.get(i), step, step instanceof Attempt.Failed<Step> && isMember(found.get(i), known)));
                 continue;
             }
             Join join = joinOf(step).orElseThrow();
@@ -152,12 +153,18 @@ public final class NodeAdd {
                     .equals(joinOf(namesake.get().step()).orElseThrow().address())) {
                 report.warning(targets.get(i).name(), "this is the same host as " + other);
             } else {
-                all.add(new Work(targets.get(i), step.then(_ -> {
+                Attempt<Step> refused = step.then(_ -> {
                     throw AddPlan.nameTaken(join.host(), other);
-                })));
+                });
+                all.add(new Work(targets.get(i), refused, false));
             }
         }
         return all;
+    }
+
+    private static boolean isMember(Attempt<HostFacts> host, List<Node> known) {
+        var member = host.then(facts -> facts.daemon().flatMap(daemon -> AddPlan.member(daemon, known)));
+        return member instanceof Attempt.Done<Optional<Node>>(Optional<Node> node) && node.isPresent();
     }
 
     private static boolean haveOneName(Attempt<Step> one, Attempt<Step> other) {

@@ -123,7 +123,7 @@ public final class MigrateCommands {
         try {
             return invocation.call(call, request);
         } catch (DaemonFailure failure) {
-            throw failure.daemonMessage().contains("`docker ") ? new CommandFailure(failure.daemonMessage()) : failure;
+            throw failure.quotesDocker() ? new CommandFailure(failure.daemonMessage()) : failure;
         }
     }
 

@@ -177,8 +177,7 @@ public final class AddressCommands {
         try {
             return invocation.call(call, request);
         } catch (DaemonFailure failure) {
-            if (failure.code().equals("unimplemented")
-                    || (failure.isNotFound() && !failure.daemonMessage().contains("floating address"))) {
+            if (failure.code().equals("unimplemented") || failure.isUnknownCall()) {
                 throw new CommandFailure("this daemon is too old for floating addresses: upgrade Muster on all nodes");
             }
             throw failure;

@@ -46,8 +46,7 @@ public final class RouteCommands {
                     RouteCalls.listRoutes(),
                     ListRoutesRequest.newBuilder().addAllServices(services).build());
         } catch (DaemonFailure failure) {
-            if (failure.code().equals("unimplemented")
-                    || (failure.isNotFound() && !failure.daemonMessage().contains("service"))) {
+            if (failure.code().equals("unimplemented") || failure.isUnknownCall()) {
                 throw new CommandFailure("this daemon is too old for routes: upgrade Muster on all nodes");
             }
             throw failure;

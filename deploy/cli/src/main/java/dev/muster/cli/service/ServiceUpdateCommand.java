@@ -123,7 +123,8 @@ final class ServiceUpdateCommand {
         try {
             finish(invocation, send(invocation, request));
         } catch (DaemonFailure failure) {
-            if (!failure.daemonMessage().endsWith("does not have a previous spec")) {
+            boolean lacksPrevious = request.getToRevision() == 0 && !service.hasPreviousSpec();
+            if (!lacksPrevious || !failure.code().equals("failed_precondition")) {
                 throw failure;
             }
             String name = invocation.first();

@@ -192,7 +192,7 @@ public final class Sharing {
         try {
             return invocation.call(call, request);
         } catch (DaemonFailure failure) {
-            if (failure.daemonMessage().equals("page not found")) {
+            if (failure.isUnknownCall()) {
                 throw new DaemonFailure(
                         "unimplemented",
                         "this daemon runs an older version, which does not support shared images: upgrade the cluster,"

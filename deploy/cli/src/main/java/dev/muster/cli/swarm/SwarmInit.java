@@ -13,18 +13,11 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeCommands;
-import dev.muster.cli.transport.DaemonFailure;
 import java.net.InetAddress;
 import java.util.List;
 
 /** {@code swarm init}. */
 final class SwarmInit {
-
-    /** Parts of the daemon's messages when it cannot choose an address itself. */
-    private static final List<String> AMBIGUOUS =
-            List.of("could not choose an IP address to advertise", "could not find the system's IP address");
-
-    private static final String SEVERAL = "has more than one";
 
     private SwarmInit() {}
 
@@ -101,17 +94,7 @@ final class SwarmInit {
         if (force) {
             StateQuestions.askToForceNewCluster(invocation);
         }
-        InitResponse response;
-        try {
-            response = invocation.call(NodeCalls.init(), request);
-        } catch (DaemonFailure failure) {
-            boolean ambiguous = AMBIGUOUS.stream().anyMatch(failure.daemonMessage()::contains)
-                    || failure.daemonMessage().contains(SEVERAL)
-                    || failure.daemonMessage().contains("multiple addresses");
-            boolean namesFlag = failure.daemonMessage().contains("--advertise-addr");
-            throw new CommandFailure(
-                    failure.getMessage() + (ambiguous && !namesFlag ? " - specify one with --advertise-addr" : ""));
-        }
+        InitResponse response = invocation.call(NodeCalls.init(), request);
         invocation.print("Swarm initialized: current node (" + response.getNodeId() + ") is now a manager.\n");
         try {
             String token = SwarmCommands.token(invocation, true);

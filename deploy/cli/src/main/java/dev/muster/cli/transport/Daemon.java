@@ -216,12 +216,12 @@ public final class Daemon implements AutoCloseable {
             var error = Json.read(text);
             if (error.at("message").value() != null) {
                 String code = error.text("code");
-                return new DaemonFailure(code.isEmpty() ? code(status) : code, error.text("message"));
+                return new DaemonFailure(code.isEmpty() ? code(status) : code, error.text("message"), !code.isEmpty());
             }
         } catch (IllegalArgumentException _) {
             // Not JSON: the text itself is the message.
         }
-        return new DaemonFailure(code(status), text.isEmpty() ? "HTTP status " + status : text);
+        return new DaemonFailure(code(status), text.isEmpty() ? "HTTP status " + status : text, false);
     }
 
     private static String code(int status) {

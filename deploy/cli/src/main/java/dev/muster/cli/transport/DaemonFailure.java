@@ -15,11 +15,22 @@ public final class DaemonFailure extends RuntimeException {
 
     private final String code;
     private final String daemonMessage;
+    private final boolean hasOwnCode;
 
     public DaemonFailure(String code, String daemonMessage) {
-        super("Error response from daemon: " + DOCKER.matcher(daemonMessage).replaceAll("muster "));
+        this(code, daemonMessage, true);
+    }
+
+    /** @param hasOwnCode false if the response had no code, so that its HTTP status has given one */
+    DaemonFailure(String code, String daemonMessage, boolean hasOwnCode) {
+        super("Error response from daemon: " + forMuster(daemonMessage));
         this.code = code;
         this.daemonMessage = daemonMessage;
+        this.hasOwnCode = hasOwnCode;
+    }
+
+    private static String forMuster(String message) {
+        return DOCKER.matcher(message).replaceAll("muster ");
     }
 
     /** The error code as the Connect protocol names it, such as {@code not_found}. */
@@ -32,12 +43,29 @@ public final class DaemonFailure extends RuntimeException {
         return daemonMessage;
     }
 
-    /** Whether somebody else has changed the same object since it was read. */
+    /** The daemon's message as it is shown, without the words that introduce it. */
+    public String text() {
+        return forMuster(daemonMessage);
+    }
+
+    /** Whether the daemon's message quotes a {@code docker} command in backticks. */
+    public boolean quotesDocker() {
+        return daemonMessage.contains("`docker ");
+    }
+
+    /**
+     * Whether somebody else has changed the same object since it was read. As in swarm, this has no code: the text is part of the protocol.
+     */
     public boolean isVersionConflict() {
         return daemonMessage.equals("update out of sequence");
     }
 
     public boolean isNotFound() {
         return code.equals("not_found");
+    }
+
+    /** For the failure of a call: whether the daemon is too old to have it. A call's own "not found" has a code. */
+    public boolean isUnknownCall() {
+        return isNotFound() && !hasOwnCode;
     }
 }

@@ -109,6 +109,7 @@ final class SshConnection implements Connection {
         }
     }
 
+    /** The other host's shell and its muster command, of any version, leave only their words on standard error. */
     private UnreachableFailure refused() throws IOException {
         String words = new String(ssh.getErrorStream().readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8)
                 .replace("\r", "")

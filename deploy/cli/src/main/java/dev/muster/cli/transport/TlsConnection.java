@@ -80,7 +80,7 @@ final class TlsConnection implements Connection {
         }
     }
 
-    /** Reports known failures with a message that says what to do. Other failures stay unchanged. */
+    /** Says what to do about known failures, which the JDK tells apart only by their text. Others stay unchanged. */
     private static IOException explain(DaemonAddress.Remote address, IOException failure) {
         String reason = String.valueOf(failure.getMessage());
         String to = "Cannot connect to the Muster daemon at " + address;

@@ -59,6 +59,7 @@ final class UnixChannel implements Connection {
         }
     }
 
+    /** The JDK passes on the system's error only as text. */
     private static UnreachableFailure unreachable(DaemonAddress.Local address, IOException failure) {
         String reason = String.valueOf(failure.getMessage());
         if (reason.contains("Permission denied")) {

@@ -65,7 +65,7 @@ final class DataQuestions {
         try {
             return Optional.of(invocation.call(StorageCalls.previewStorage(), request));
         } catch (DaemonFailure failure) {
-            if (!failure.daemonMessage().equals("page not found")) {
+            if (!failure.isUnknownCall()) {
                 throw failure;
             }
             return Optional.empty();

@@ -147,6 +147,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
                     Objects.requireNonNullElse(file.getReason(), "a conflicting file already exists");
                 default -> Objects.requireNonNullElse(e.getMessage(), "the archive is incomplete");
             };
+            // The JDK passes on EROFS only as text.
             throw new ContainerFailure(
                     reason.contains("Read-only") ? Kind.FORBIDDEN : Kind.INVALID,
                     "cannot write into " + path + " of container " + container.id() + ": " + reason);
