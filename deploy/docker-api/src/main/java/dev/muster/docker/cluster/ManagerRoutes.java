@@ -1,6 +1,7 @@
 package dev.muster.docker.cluster;
 
 import com.google.protobuf.Message;
+import dev.muster.api.check.SpecFailure;
 import dev.muster.api.text.LetterCase;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
@@ -31,9 +32,6 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
     /** Errors that Docker's daemon detects before it calls the cluster, and reports in its own words. */
     private static final Set<RpcCode> NOT_WRAPPED =
             Set.of(RpcCode.NOT_FOUND, RpcCode.PERMISSION_DENIED, RpcCode.UNAVAILABLE);
-
-    /** Marks the refusal of something that Docker can do, so no client matches on it. */
-    private static final String NOT_YET = "not supported yet";
 
     /** Adds a route that reads. */
     void get(String pattern, Rule rule, BiFunction<Calls, DockerRequest, Json> read) {
@@ -115,7 +113,9 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
 
     /** Formats the error as Docker's daemon passes on swarm's errors: clients match on these words. */
     private static String text(ControlFailure failure) {
-        if (NOT_WRAPPED.contains(failure.code()) || failure.text().contains(NOT_YET)) {
+        // Docker accepts such a spec, so no client matches on its refusal.
+        boolean unsupported = failure.getCause() instanceof SpecFailure && failure.code() == RpcCode.UNIMPLEMENTED;
+        if (unsupported || NOT_WRAPPED.contains(failure.code())) {
             return failure.text();
         }
         String code = Arrays.stream(failure.code().wireName().split("_", -1))

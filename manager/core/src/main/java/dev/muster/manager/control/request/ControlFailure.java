@@ -18,12 +18,14 @@ public final class ControlFailure extends RpcFailure {
         return new ControlFailure(RpcCode.INVALID_ARGUMENT, message);
     }
 
-    /** Runs a check of a spec, and refuses the request if it fails. */
+    /** Runs a check of a spec, and refuses the request if it fails. The refusal has that failure as its cause. */
     public static void check(Runnable check) {
         try {
             check.run();
         } catch (SpecFailure e) {
-            throw new ControlFailure(e.code(), e.text());
+            var refusal = new ControlFailure(e.code(), e.text());
+            refusal.initCause(e);
+            throw refusal;
         }
     }
 
