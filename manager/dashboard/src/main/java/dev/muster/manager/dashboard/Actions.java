@@ -140,7 +140,7 @@ final class Actions {
     }
 
     private static HttpFailure refused(RpcFailure failure) {
-        return failure.text().equals("update out of sequence")
+        return ManagerWording.isVersionConflict(failure)
                 ? Form.changed()
                 : new HttpFailure(failure.code().httpStatus(), failure.text());
     }

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Streams the logs of tasks: first the newest requested lines, or the lines before a given one, then new lines for as
@@ -34,10 +33,6 @@ final class LogLines {
 
     /** A browser cannot show more, and nobody can read that fast. */
     private static final int MAX_PER_SECOND = 2000;
-
-    /** The warnings of a change of leader. It loses no lines: the browser reads again from the new one. */
-    private static final Pattern LEADER_CHANGE =
-            Pattern.compile("is not the leader|lost its leadership|the leading manager that sends them is gone");
 
     private final DashboardContext context;
     private final LogFile file;
@@ -168,8 +163,9 @@ final class LogLines {
 
     private static void warn(ServiceLogsResponse response, LineWriter writer) throws IOException {
         if (!response.getWarning().isEmpty()) {
+            // A change of leader loses no lines: the browser reads again from the new one.
             writer.note(
-                    LEADER_CHANGE.matcher(response.getWarning()).find() ? "interrupted" : "warning",
+                    ManagerWording.isLeaderChange(response.getWarning()) ? "interrupted" : "warning",
                     response.getWarning());
         }
     }

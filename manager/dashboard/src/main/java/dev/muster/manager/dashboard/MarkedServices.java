@@ -121,7 +121,7 @@ record MarkedServices(Calls calls) {
                 names.add(UsedBy.name(service));
             } catch (ControlFailure failure) {
                 refused.add(
-                        failure.text().equals("update out of sequence")
+                        ManagerWording.isVersionConflict(failure)
                                 ? "one has changed since you selected it"
                                 : failure.text());
             }

@@ -23,6 +23,9 @@ record Field<T>(
         BiFunction<T, String, T> write,
         Input.Style style) {
 
+    /** Begins a hint that gives an example, and not the meaning of an empty field. */
+    static final String EXAMPLE = "such as ";
+
     /** How the units are written that belong to a value. The others, such as cores, are only shown. */
     private static final Map<String, String> SUFFIXES = Map.of("%", "%", "points", "%", "sec", "s", "min", "m");
 
@@ -148,7 +151,7 @@ record Field<T>(
 
     /** What an empty field means. With a unit, "none" would be read as zero. */
     String unset() {
-        if (hint.isEmpty() || hint.startsWith("such as ")) {
+        if (hint.isEmpty() || hint.startsWith(EXAMPLE)) {
             return style.unit().isEmpty() ? "none" : "not set";
         }
         return hint;

@@ -62,7 +62,7 @@ final class HookTables {
     private static List<Column<Hook>> columns(boolean ownContainer) {
         String same = "the service's";
         String title = "Step's command";
-        Field<Hook> command = Field.<Hook>at("command", Format.WORDS, "command", title, "such as ./migrate")
+        Field<Hook> command = Field.<Hook>at("command", Format.WORDS, "command", title, Field.EXAMPLE + "./migrate")
                 .styled(Input.Kind.COMMAND, "");
         List<Column<Hook>> columns = new ArrayList<>(List.of(
                 new Column<>(command, !ownContainer, false, ""),

@@ -91,7 +91,7 @@ public final class LabelFields {
         return new Field<>(
                 label.key(),
                 label.caption().title(),
-                label.defaultValue().isEmpty() ? "such as " + label.example() : label.defaultValue(),
+                label.defaultValue().isEmpty() ? Field.EXAMPLE + label.example() : label.defaultValue(),
                 type.choices(),
                 labels -> shown(type, labels.getOrDefault(label.key(), ""), label.defaultValue()),
                 (labels, text) -> with(labels, label.key(), checked(type, "value", text.strip(), label.defaultValue())),

@@ -23,8 +23,8 @@ final class RouteTable {
 
     static Table<Map.Entry<String, String>> routes() {
         List<Column<Map.Entry<String, String>>> columns = new ArrayList<>();
-        columns.add(Column.required(
-                ofValue(Field.text("host", "Host", "such as shop.example.com", RouteTable::host, RouteTable::withHost)
+        columns.add(Column.required(ofValue(
+                Field.text("host", "Host", Field.EXAMPLE + "shop.example.com", RouteTable::host, RouteTable::withHost)
                         .styled(Input.Kind.WIDE, ""))));
         columns.add(Column.optional(ofValue(Field.text("path", "Path", "/", RouteTable::path, RouteTable::withPath))));
         for (var option : RouteLabels.LABEL.type().options()) {

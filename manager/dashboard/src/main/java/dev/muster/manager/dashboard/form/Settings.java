@@ -48,7 +48,7 @@ final class Settings {
     /** The image is shown without its digest, which stays as long as the name does. */
     static Setting image() {
         return new Setting(
-                Field.text("image", "Image", "such as nginx:1.27", Settings::imageName, Settings::withImage),
+                Field.text("image", "Image", Field.EXAMPLE + "nginx:1.27", Settings::imageName, Settings::withImage),
                 (edit, text) -> {
                     if (!edit.creates) {
                         edit.flag("image", text);

@@ -236,6 +236,6 @@ final class Tables {
 
     private static List<Column<String>> line(String label, String example) {
         return List.of(Column.required(
-                Field.text("text", label, "such as " + example, text -> text, (_, text) -> text.strip())));
+                Field.text("text", label, Field.EXAMPLE + example, text -> text, (_, text) -> text.strip())));
     }
 }

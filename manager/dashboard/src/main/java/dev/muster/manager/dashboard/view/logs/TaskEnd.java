@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.logs;
 
 import dev.muster.api.LogPlace;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
@@ -22,14 +23,15 @@ public record TaskEnd(LogPlace place, String text, Mark mark) {
         if (!TaskStates.terminal(state)) {
             return Optional.empty();
         }
-        String how = ExitTexts.brief(cluster, task);
+        var cause = ExitTexts.cause(cluster, task);
+        boolean hasExitCode = cause.is(Code.EXITED) && state != TaskState.TASK_COMPLETE;
         return Optional.of(new TaskEnd(
                 LogPlace.newBuilder()
                         .setTime(task.getStatus().getTimestamp())
                         .setTaskId(task.getId())
                         .setPosition(Long.MAX_VALUE)
                         .build(),
-                how.startsWith("exit code") ? "ended with " + how : how,
+                (hasExitCode ? "ended with " : "") + cause.brief(),
                 state == TaskState.TASK_COMPLETE || state == TaskState.TASK_SHUTDOWN ? Mark.OFF : Mark.BAD));
     }
 }

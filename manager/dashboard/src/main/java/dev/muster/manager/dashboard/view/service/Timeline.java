@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 public record Timeline(List<Event> events) {
     private static final int MAX = 50;
     private static final int MAX_NAMES = 4;
+    private static final long OF_SERVICE = -1;
 
     /**
      * An event, or several equal events.
@@ -49,20 +50,27 @@ public record Timeline(List<Event> events) {
     /**
      * A single event, before equal events are merged.
      *
-     * @param who the slot; empty for the service
+     * @param slot 0 for a task without one; {@link #OF_SERVICE} for the service
      * @param what the verb in the singular, and {@code several} in the plural: {@code runs}, {@code run}; for a failure, its cause
      * @param times how often it happened, if more than one occurrence is known
      */
     private record Occurrence(
-            Instant at, Mark mark, String who, String what, String several, String more, boolean revision, long times) {
+            Instant at, Mark mark, long slot, String what, String several, String more, boolean revision, long times) {
         /** An event of the service itself. */
         Occurrence(Timestamp at, Mark mark, String what, boolean revision) {
-            this(Timestamps.instant(at), mark, "", what, "", "", revision, 1);
+            this(Timestamps.instant(at), mark, OF_SERVICE, what, "", "", revision, 1);
+        }
+
+        String who() {
+            if (slot == OF_SERVICE) {
+                return "";
+            }
+            return slot == 0 ? "the task" : "slot " + slot;
         }
 
         /** The key for merging: failures are merged per slot, other events across slots. */
         String alike() {
-            return mark == Mark.BAD ? who + " " + what : what;
+            return mark == Mark.BAD ? who() + " " + what : what;
         }
     }
 
@@ -109,25 +117,25 @@ public record Timeline(List<Event> events) {
 
     private static Occurrence occurrence(ClusterState state, Task task, long failures) {
         Instant at = Timestamps.instant(task.getStatus().getTimestamp());
-        String who = task.getSlot() == 0 ? "the task" : "slot " + task.getSlot();
+        long slot = task.getSlot();
         String node = Nodes.hostname(state, task.getNodeId());
         String where = node.isEmpty() ? "" : "on " + node;
         String image = Images.name(state.revision(task).getTask().getContainer().getImage());
         if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
             return new Occurrence(
-                    at, Mark.BAD, who, ExitTexts.brief(state, task), "", where, false, Math.max(1, failures));
+                    at, Mark.BAD, slot, ExitTexts.brief(state, task), "", where, false, Math.max(1, failures));
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;
-            return new Occurrence(at, Mark.OK, who, runs ? "runs " + image : "", "run " + image, where, false, 1);
+            return new Occurrence(at, Mark.OK, slot, runs ? "runs " + image : "", "run " + image, where, false, 1);
         }
         return switch (task.getStatus().getState()) {
             case TASK_ORPHANED ->
-                new Occurrence(at, Mark.OFF, who, "lost with " + node, "lost with " + node, "", false, 1);
+                new Occurrence(at, Mark.OFF, slot, "lost with " + node, "lost with " + node, "", false, 1);
             case TASK_COMPLETE ->
-                new Occurrence(at, Mark.OFF, who, "exited without an error", "ended", where, false, 1);
-            case TASK_SHUTDOWN -> new Occurrence(at, Mark.OFF, who, "stopped", "stopped", where, false, 1);
-            default -> new Occurrence(at, Mark.OFF, who, "", "", "", false, 1);
+                new Occurrence(at, Mark.OFF, slot, "exited without an error", "ended", where, false, 1);
+            case TASK_SHUTDOWN -> new Occurrence(at, Mark.OFF, slot, "stopped", "stopped", where, false, 1);
+            default -> new Occurrence(at, Mark.OFF, slot, "", "", "", false, 1);
         };
     }
 
@@ -232,15 +240,15 @@ public record Timeline(List<Event> events) {
                                     + new Age(alike.getLast().at(), now).clock(),
                     false);
         }
-        if (newest.who().isEmpty() || alike.size() == 1) {
+        if (newest.slot() == OF_SERVICE || alike.size() == 1) {
             return new Event(
                     at, newest.mark(), (newest.who() + " " + newest.what()).strip(), newest.more(), newest.revision());
         }
         List<String> names = alike.stream()
-                .map(one -> one.who().replaceFirst("^slot ", ""))
+                .map(one -> one.slot() > 0 ? Long.toString(one.slot()) : one.who())
                 .distinct()
                 .toList();
-        String who = names.size() > MAX_NAMES || newest.who().equals("the task")
+        String who = names.size() > MAX_NAMES || newest.slot() == 0
                 ? alike.size() + " tasks"
                 : names.size() == 1
                         ? newest.who()
