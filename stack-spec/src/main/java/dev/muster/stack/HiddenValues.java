@@ -38,7 +38,7 @@ public final class HiddenValues implements UnaryOperator<String> {
     }
 
     public Problem apply(Problem problem) {
-        return new Problem(problem.at(), apply(problem.message()), apply(problem.hint()));
+        return new Problem(problem.at(), apply(problem.message()), apply(problem.hint()), problem.missing());
     }
 
     @Override

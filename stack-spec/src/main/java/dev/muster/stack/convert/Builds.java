@@ -185,7 +185,10 @@ public final class Builds {
                         .ifPresentOrElse(
                                 value -> secrets.put(id, value),
                                 () -> problems.add(
-                                        use.at(), "secret " + source + ": the variable " + variable + " is not set"));
+                                        use.at(),
+                                        "secret " + source + ": the variable " + variable + " is not set",
+                                        "",
+                                        new Problem.MissingVariable(variable)));
             } else if (secret.find("file").isPresent()) {
                 options.add(new Option("secret", "id=" + id + ",src=" + secret.text("file")));
             } else {

@@ -126,7 +126,12 @@ record ComposeContainer(LoadContext context) {
         try {
             privileges.setSeccompProfile(ByteString.copyFrom(context.files().read(file, MAX_PROFILE_BYTES)));
         } catch (IOException failure) {
-            context.problems().add(written.at(), "service " + service + ": " + LoadContext.reason(file, failure));
+            context.problems()
+                    .addUnread(
+                            written.at(),
+                            "service " + service + ": " + LoadContext.reason(file, failure),
+                            file,
+                            failure);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.network.DualStack;
 import dev.muster.api.network.NetworkFeatures;
+import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.LoadContext;
@@ -134,9 +135,9 @@ final class ObjectConverter {
         if (variable.isPresent()) {
             Optional<String> value = context.variables().named(variable.get().text());
             if (value.isEmpty()) {
-                String message =
-                        kind + " " + name + ": the variable " + variable.get().text() + " is not set";
-                problems.add(variable.get().at(), message);
+                String unset = variable.get().text();
+                String message = kind + " " + name + ": the variable " + unset + " is not set";
+                problems.add(variable.get().at(), message, "", new Problem.MissingVariable(unset));
             }
             return ByteString.copyFromUtf8(value.orElse(""));
         }
@@ -156,7 +157,8 @@ final class ObjectConverter {
             problems.add(
                     file.at(),
                     what + "no such file or directory",
-                    "paths are relative to the first stack file's directory");
+                    "paths are relative to the first stack file's directory",
+                    new Problem.MissingFile(path));
         } catch (AccessDeniedException _) {
             problems.add(file.at(), what + "permission denied");
         } catch (IOException failure) {

@@ -1,9 +1,12 @@
 package dev.muster.stack.document;
 
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Collects problems, in the order found. Confined to one reading; keeps at most {@value #MAX}. */
 public final class Problems {
@@ -22,14 +25,27 @@ public final class Problems {
     }
 
     public void add(Position at, String message, String hint) {
+        add(new Problem(at, message, hint));
+    }
+
+    public void add(Position at, String message, String hint, Problem.Missing missing) {
+        add(new Problem(at, message, hint, Optional.of(missing)));
+    }
+
+    public void add(Problem problem) {
         if (found.size() < MAX) {
-            found.add(new Problem(at, message, explained(at, hint)));
+            found.add(new Problem(
+                    problem.at(), problem.message(), explained(problem.at(), problem.hint()), problem.missing()));
         }
     }
 
-    /** Adds a problem that was found elsewhere. */
-    public void add(Problem problem) {
-        add(problem.at(), problem.message(), problem.hint());
+    /** Adds that a file could not be read, with a message that gives the reason. */
+    public void addUnread(Position at, String message, String path, IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            add(at, message, "", new Problem.MissingFile(path));
+        } else {
+            add(at, message);
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.EnvLines;
 import dev.muster.stack.document.Lookalikes;
 import dev.muster.stack.document.Position;
+import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
 import java.util.ArrayList;
@@ -209,7 +210,10 @@ public final class DotEnv {
                 return filled.text();
             }
             case Template.Outcome.Malformed _ -> mistake("invalid interpolation format in " + name + "'s value", hint);
-            case Template.Outcome.Required(String message) -> mistake(message, "");
+            case Template.Outcome.Required(String unset, String message) -> {
+                mistakes++;
+                problems.add(position(), message, "", new Problem.MissingVariable(unset));
+            }
         }
         return value;
     }

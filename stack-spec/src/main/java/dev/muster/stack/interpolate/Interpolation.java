@@ -2,6 +2,7 @@ package dev.muster.stack.interpolate;
 
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
+import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;
@@ -109,9 +110,10 @@ public final class Interpolation {
                                 + "\"; you may need to escape any $ with another $");
                 yield scalar;
             }
-            case Template.Outcome.Required(String message) -> {
+            case Template.Outcome.Required(String name, String message) -> {
                 missesRequired = true;
-                problems.add(scalar.at(), "error while interpolating " + String.join(".", path) + ": " + message);
+                String text = "error while interpolating " + String.join(".", path) + ": " + message;
+                problems.add(scalar.at(), text, "", new Problem.MissingVariable(name));
                 yield scalar;
             }
             case Template.Outcome.Text(String text, Map<String, Template.Found> variables) -> {

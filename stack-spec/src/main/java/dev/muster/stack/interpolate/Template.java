@@ -43,7 +43,7 @@ public final class Template {
         record Malformed(String what) implements Outcome {}
 
         /** A variable that {@code ${NAME:?message}} requires has no value. */
-        record Required(String message) implements Outcome {}
+        record Required(String name, String message) implements Outcome {}
     }
 
     /** How a variable was resolved. */
@@ -156,6 +156,7 @@ public final class Template {
         String filled = dialect == Dialect.COMPOSE ? fill(argument) : argument;
         if (operator.endsWith("?")) {
             throw new InvalidTemplate(new Outcome.Required(
+                    name,
                     "required variable " + name + " is missing a value" + (filled.isEmpty() ? "" : ": " + filled)));
         }
         return filled;

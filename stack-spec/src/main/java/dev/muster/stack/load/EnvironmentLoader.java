@@ -95,7 +95,7 @@ record EnvironmentLoader(LoadContext context) {
             context.problems().add(at, "env file " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (IOException failure) {
             if (required || !(failure instanceof NoSuchFileException)) {
-                context.problems().add(at, LoadContext.reason(path, failure));
+                context.problems().addUnread(at, LoadContext.reason(path, failure), path, failure);
             }
         }
         return Optional.empty();

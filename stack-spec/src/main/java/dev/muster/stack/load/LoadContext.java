@@ -50,7 +50,7 @@ public record LoadContext(
             }
             return SourceText.decode(absolute, bytes, problems).map(text -> new StackLoader.Source(absolute, text));
         } catch (IOException failure) {
-            problems.add(at, reason(absolute, failure));
+            problems.addUnread(at, reason(absolute, failure), absolute, failure);
             return Optional.empty();
         }
     }

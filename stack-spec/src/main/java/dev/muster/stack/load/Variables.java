@@ -67,7 +67,7 @@ public final class Variables {
                 DotEnv.read(path, bytes, known, problems, warnings)
                         .forEach(variable -> variable.value().ifPresent(value -> others.put(variable.name(), value)));
             } catch (IOException failure) {
-                problems.add(Position.start(path), LoadContext.reason(path, failure));
+                problems.addUnread(Position.start(path), LoadContext.reason(path, failure), path, failure);
             }
         }
         return new Variables(all, others, unread, asked);

@@ -15,6 +15,8 @@ import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Problem;
+import dev.muster.stack.document.Problem.MissingFile;
+import dev.muster.stack.document.Problem.MissingVariable;
 import dev.muster.stack.document.SopsFile;
 import dev.muster.stack.interpolate.DotEnv;
 import dev.muster.stack.load.StackLoader;
@@ -41,8 +43,6 @@ final class EditedStack {
 
     /** Of each kind: a page must stay small whatever a file names. */
     private static final int MAX_FIELDS = 500;
-
-    private static final Pattern REQUIRED = Pattern.compile("required variable (\\w+) is missing a value");
 
     private final Form form;
     private final StoredStack stored;
@@ -181,18 +181,10 @@ final class EditedStack {
     List<Problem> mistakes() {
         Set<String> variables = variableNames();
         return problems(reading).stream()
-                .filter(problem -> files.asked().keySet().stream().noneMatch(path -> lacksFile(problem, path)))
-                .filter(problem -> variables.stream().noneMatch(name -> lacksVariable(problem, name)))
+                .filter(problem ->
+                        files.asked().keySet().stream().noneMatch(path -> problem.lacks(new MissingFile(path))))
+                .filter(problem -> variables.stream().noneMatch(name -> problem.lacks(new MissingVariable(name))))
                 .toList();
-    }
-
-    private static boolean lacksFile(Problem problem, String path) {
-        return problem.message().endsWith("open " + path + ": no such file or directory");
-    }
-
-    private static boolean lacksVariable(Problem problem, String name) {
-        return problem.message().endsWith("the variable " + name + " is not set")
-                || problem.message().contains("required variable " + name + " is missing a value");
     }
 
     /** The reading ends at the first file with a problem, and does not see a required variable that is missing. */
@@ -200,9 +192,11 @@ final class EditedStack {
         Set<String> names = new TreeSet<>(reading.variables());
         if (!problems(reading).isEmpty()) {
             sources.forEach(source -> names.addAll(StackTexts.variables(source.text())));
-            problems(reading).stream()
-                    .flatMap(problem -> REQUIRED.matcher(problem.message()).results())
-                    .forEach(found -> names.add(found.group(1)));
+            for (Problem problem : problems(reading)) {
+                if (problem.missing().orElse(null) instanceof MissingVariable(String name)) {
+                    names.add(name);
+                }
+            }
         }
         if (!values.containsKey(StackLoader.PROFILES)
                 && !last.containsVariables(StackLoader.PROFILES)
@@ -215,8 +209,10 @@ final class EditedStack {
     StackInputsView inputs() {
         Map<String, Source> paths = new LinkedHashMap<>(files.asked());
         Set<String> names = variableNames();
-        paths.replaceAll((path, source) ->
-                problems(reading).stream().anyMatch(problem -> lacksFile(problem, path)) ? Source.NEEDED : source);
+        paths.replaceAll(
+                (path, source) -> problems(reading).stream().anyMatch(problem -> problem.lacks(new MissingFile(path)))
+                        ? Source.NEEDED
+                        : source);
         List<Problem> problems = new ArrayList<>(problems(reading));
         if (paths.containsValue(Source.NEEDED)) {
             var further = new NamedFiles(form, stored, true);
@@ -268,6 +264,8 @@ final class EditedStack {
         if (reading.inputs().containsVariables(variable)) {
             return Source.KEPT;
         }
-        return problems.stream().anyMatch(problem -> lacksVariable(problem, variable)) ? Source.NEEDED : Source.NONE;
+        return problems.stream().anyMatch(problem -> problem.lacks(new MissingVariable(variable)))
+                ? Source.NEEDED
+                : Source.NONE;
     }
 }
