@@ -17,7 +17,7 @@
   <h3>Ports to open, unless you have chosen others</h3>
   <dl class="diff">
     <dt>2377/tcp</dt>
-    <dd>from all nodes to the managers</dd>
+    <dd>between all nodes, including workers</dd>
     <dt>2378/tcp</dt>
     <dd>between managers</dd>
     <dt>4789/udp</dt>
