@@ -38,8 +38,11 @@ public final class NodeAdd {
     private final String token;
     private final boolean autolock;
 
-    /** What is to be done for one argument. */
-    /** @param refusedMember whether the host is a node already, but not as the user wants it */
+    /**
+     * What is to be done for one argument.
+     *
+     * @param refusedMember whether the host is a node already, but not as the user wants it
+     */
     private record Work(Target target, Attempt<Step> step, boolean refusedMember) {}
 
     private NodeAdd(Invocation invocation, AddPlan plan, Nodes nodes, Report report) {

@@ -99,10 +99,8 @@ public record DataAtRisk(
         Volume volume = record(state, status, records);
         var newest = NewestCopy.of(state, volume);
         boolean target = StorageHealth.hasTarget(state);
-        // A host whose node is down may still take writes.
-        Instant end = model.now();
-
         boolean standby = volume.getPolicy().hasStandby();
+        // Losses count until now, because a host whose node is down may still take writes.
         Loss damaged = sinceBackup(model, status, newest, target);
         boolean standbyLate = VolumePolicies.standbyLate(volume, model.now());
         Loss nodeFails;
@@ -110,7 +108,7 @@ public record DataAtRisk(
             var copy = newest.standby().get();
             nodeFails = new Loss(
                     standby && !volume.hasStandbyFailure() && !standbyLate ? Mark.OK : Mark.WARN,
-                    writes(copy.getAt(), end),
+                    writes(copy.getAt(), model.now()),
                     (copy.getAside().isEmpty() ? "Standby copy on " : "Old copy on ") + status.getOtherNode() + ".",
                     standby);
         } else {
