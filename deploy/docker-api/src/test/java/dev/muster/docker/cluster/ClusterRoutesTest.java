@@ -181,6 +181,9 @@ class ClusterRoutesTest {
                 .isEqualTo(
                         "409 rpc error: code = AlreadyExists desc = name conflicts with an existing object: service web"
                                 + " already exists");
+
+        assertThat(ask("POST", "/secrets/create", "{\"Name\":\"s\",\"Driver\":{\"Name\":\"x\"}}"))
+                .isEqualTo("501 secret drivers: not supported yet");
         assertThat(ask("POST", "/services/web/update?version=x", WEB)).isEqualTo("400 invalid service version 'x'");
         assertThat(ask("POST", "/services/web/update?version=1&rollback=later", WEB))
                 .isEqualTo("500 unrecognized rollback option later");
