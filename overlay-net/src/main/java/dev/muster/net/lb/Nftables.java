@@ -3,7 +3,7 @@ package dev.muster.net.lb;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import dev.muster.net.link.LowDescriptors;
+import dev.muster.net.link.NetlinkSocket;
 import dev.muster.net.link.NetworkNamespace;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The boundary to libnftables: one context, bound permanently to the network namespace of the thread that opened it.
  * Thread-safe. The library does not promise thread safety, so all contexts of the process share one lock; a transaction
  * takes about a millisecond.
+ *
+ * <p>The library waits with select(2), which aborts the process if its socket has the number 1024 or higher. So a
+ * context uses the library only if its socket is known to be lower, and {@link NftProgram} otherwise.
  */
 @SuppressWarnings("restricted") // native access is what this class is for; the launcher enables it
 public final class Nftables implements AutoCloseable {
@@ -27,15 +30,18 @@ public final class Nftables implements AutoCloseable {
     private static final String LIBRARY_NAME = "libnftables.so.1";
     private static final int OUTPUT_HANDLE = 1 << 3;
 
-    /** Longer error texts are cut: they repeat the transaction. */
-    private static final int MAX_MESSAGE = 2000;
+    /** Another thread rarely opens or closes a descriptor at the same moment, and an attempt is much cheaper than nft. */
+    private static final int ATTEMPTS = 20;
 
     private final Library library;
+    private final @Nullable NftProgram program;
     private MemorySegment context;
+    private volatile boolean listsHandles;
 
-    private Nftables(Library library, MemorySegment context) {
+    private Nftables(Library library, MemorySegment context, @Nullable NftProgram program) {
         this.library = library;
         this.context = context;
+        this.program = program;
     }
 
     /** Why the library cannot be used; absent: it can. */
@@ -49,10 +55,13 @@ public final class Nftables implements AutoCloseable {
         if (library == null) {
             throw new NftablesException(LIBRARY_NAME + " cannot be loaded (" + Holder.PROBLEM + "): install nftables");
         }
-        return locked(() -> LowDescriptors.withNetfilterSocket(() -> create(library), Nftables::close))
-                .orElseThrow(
-                        () -> new NftablesException(
-                                "nftables needs a file descriptor below 1024, and none is free: this node has too many networks and open connections"));
+        for (int i = 0; i < ATTEMPTS; i++) {
+            var opened = locked(() -> NetlinkSocket.openSelectable(() -> create(library), Nftables::close));
+            if (opened.isPresent()) {
+                return opened.get();
+            }
+        }
+        return new Nftables(library, MemorySegment.NULL, new NftProgram());
     }
 
     private static Nftables create(Library library) {
@@ -65,7 +74,7 @@ public final class Nftables implements AutoCloseable {
                     || (int) library.bufferError.invokeExact(context) != 0) {
                 throw new NftablesException("nftables cannot buffer its output");
             }
-            return new Nftables(library, context);
+            return new Nftables(library, context, null);
         });
     }
 
@@ -85,16 +94,20 @@ public final class Nftables implements AutoCloseable {
      * @throws NftablesException if one is refused; then none is in force
      */
     public String run(String commands) {
+        if (program != null) {
+            return program.run(commands, listsHandles);
+        }
         return locked(() -> {
             if (context.equals(MemorySegment.NULL)) {
                 throw new IllegalStateException("nftables context is closed");
             }
+            library.outputFlags.invokeExact(context, listsHandles ? OUTPUT_HANDLE : 0);
             try (var arena = Arena.ofConfined()) {
                 int result = (int) library.run.invokeExact(context, arena.allocateFrom(commands));
                 var errors = text((MemorySegment) library.errors.invokeExact(context));
                 var output = text((MemorySegment) library.output.invokeExact(context));
                 if (result != 0) {
-                    throw new NftablesException("nftables: " + shortened(errors));
+                    throw NftablesException.of(errors);
                 }
                 return output;
             }
@@ -103,32 +116,26 @@ public final class Nftables implements AutoCloseable {
 
     /** From now on, listings have each rule's handle. */
     void listHandles() {
-        locked(() -> {
-            library.outputFlags.invokeExact(context, OUTPUT_HANDLE);
-            return true;
-        });
+        listsHandles = true;
+    }
+
+    /** Whether one socket lasts until {@link #close}. A table with the flag {@code owner} ends with its socket. */
+    boolean keepsSocket() {
+        return program == null;
     }
 
     @Override
     public void close() {
+        if (program != null) {
+            program.close();
+        }
         locked(() -> {
             if (!context.equals(MemorySegment.NULL)) {
                 library.close.invokeExact(context);
                 context = MemorySegment.NULL;
-                LowDescriptors.refill();
             }
             return true;
         });
-    }
-
-    /** The first error and the command that it quotes. The other errors mostly follow from it. */
-    private static String shortened(String errors) {
-        var stripped = String.join(
-                ": ", errors.strip().lines().limit(2).map(String::strip).toList());
-        if (stripped.isEmpty()) {
-            return "failed without a reason";
-        }
-        return stripped.length() > MAX_MESSAGE ? stripped.substring(0, MAX_MESSAGE) + "…" : stripped;
     }
 
     private static String text(MemorySegment pointer) {

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * A temporary table that records the datagrams of one port check, before and after all other chains of the input hook,
- * and then drops them. It belongs to its netlink socket, so the kernel removes it if the process dies.
+ * and then drops them. It belongs to its context's socket, if there is one, so the kernel removes it if the process
+ * dies.
  */
 public final class PortProbeTable implements AutoCloseable {
     /** Eight zeros and the marker. Neither VXLAN nor WireGuard accepts a header of zeros. */
@@ -48,11 +49,12 @@ public final class PortProbeTable implements AutoCloseable {
         var probe = "udp dport { %s } @th,128,64 0x%x ip daddr %s ip saddr { %s }"
                 .formatted(list(ports), marker, own, list(peers));
         var nftables = Nftables.open();
+        var flags = nftables.keepsSocket() ? "flags owner" : "";
         try {
             // Connection tracking stores a flow at the highest priority, so a dropped probe leaves no entry.
             nftables.run("""
                 table %1$s {
-                  flags owner
+                  %5$s
                   set arrived { type ipv4_addr . inet_service; flags dynamic; size %3$d; }
                   set passed { type ipv4_addr . inet_service; flags dynamic; size %3$d; }
                   chain earliest {
@@ -64,7 +66,7 @@ public final class PortProbeTable implements AutoCloseable {
                     %2$s add @passed { ip saddr . udp dport } drop
                   }
                 }
-                """.formatted(table, probe, 2 * peers.size() * ports.size(), PRIORITY));
+                """.formatted(table, probe, 2 * peers.size() * ports.size(), PRIORITY, flags));
         } catch (RuntimeException e) {
             nftables.close();
             throw e;

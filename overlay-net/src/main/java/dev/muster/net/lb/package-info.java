@@ -9,7 +9,7 @@
  * maps, in one transaction, and a whole table only when its current content is unknown.
  * {@link dev.muster.net.lb.PortProbeTable} exists only during a port check, and
  * {@link dev.muster.net.lb.DelayTable} only during the pause of a migration.
- * {@link dev.muster.net.lb.Nftables} is the only class that calls libnftables.
+ * {@link dev.muster.net.lb.Nftables} is the only class that calls libnftables, or has {@code nft} run in its place.
  */
 @NullMarked
 package dev.muster.net.lb;

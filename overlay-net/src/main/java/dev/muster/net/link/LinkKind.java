@@ -3,7 +3,6 @@ package dev.muster.net.link;
 import dev.muster.api.text.LetterCase;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
-import java.nio.file.Path;
 
 /** Kinds of links that we need, each a kernel module of the same name where it is not built in. */
 public enum LinkKind {
@@ -25,7 +24,7 @@ public enum LinkKind {
      */
     public boolean supported() {
         var mac = new Mac(Ipv4.LOOPBACK);
-        try (var here = NetworkNamespace.open(Path.of("/proc/thread-self/ns/net"));
+        try (var here = NetworkNamespace.ofThisThread();
                 var socket = NetlinkSocket.open()) {
             socket.execute(
                     switch (this) {

@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * {@value #TIMEOUT_SECONDS} seconds only guards against our own bugs.
  */
 public final class NetlinkSocket implements AutoCloseable {
+    private static final int FD_SETSIZE = 1024;
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
     private static final int NETLINK_ROUTE = 0;
@@ -65,12 +68,28 @@ public final class NetlinkSocket implements AutoCloseable {
         return open(NETLINK_SOCK_DIAG);
     }
 
-    static NetlinkSocket openNetfilter() {
-        return LowDescriptors.exclusively(() -> open(NETLINK_NETFILTER));
+    /** Synchronized, so that {@link #openSelectable} cannot take this socket for a library's. */
+    static synchronized NetlinkSocket openNetfilter() {
+        return open(NETLINK_NETFILTER);
     }
 
-    static boolean isNetfilter(int fd) {
-        return Libc.socketOption(fd, SOL_SOCKET, SO_PROTOCOL) == NETLINK_NETFILTER;
+    /**
+     * Lets a library open one netfilter socket, and returns the result only if the socket's number is certainly low
+     * enough for select(2). The kernel gives out the lowest free number. If the number that was free before is now a
+     * netfilter socket, it is the library's: no other one is opened meanwhile.
+     */
+    public static synchronized <T> Optional<T> openSelectable(Supplier<T> open, Consumer<T> close) {
+        int free = Libc.open("/dev/null");
+        Libc.close(free);
+        if (free >= FD_SETSIZE) {
+            return Optional.empty();
+        }
+        var opened = open.get();
+        if (Libc.socketOption(free, SOL_SOCKET, SO_PROTOCOL) == NETLINK_NETFILTER) {
+            return Optional.of(opened);
+        }
+        close.accept(opened);
+        return Optional.empty();
     }
 
     private static NetlinkSocket open(int protocol) {

@@ -25,6 +25,10 @@ public final class NetworkNamespace implements AutoCloseable {
         return open(Path.of("/proc/self/ns/net"));
     }
 
+    public static NetworkNamespace ofThisThread() {
+        return open(Path.of("/proc/thread-self/ns/net"));
+    }
+
     public static NetworkNamespace open(Path path) {
         return new NetworkNamespace(path.toString(), Libc.open(path.toString()));
     }
@@ -32,6 +36,14 @@ public final class NetworkNamespace implements AutoCloseable {
     /** For netlink attributes that name a namespace. */
     int fd() {
         return fd;
+    }
+
+    /** Where another process finds it, until it is closed. */
+    public Path path() {
+        if (closed.get()) {
+            throw new IllegalStateException("the namespace " + name + " is closed");
+        }
+        return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + fd);
     }
 
     /** Runs {@code body} inside the namespace and waits for it. Its exception is rethrown here. */

@@ -6,6 +6,7 @@ import static dev.muster.net.repair.PreflightFinding.Severity.WARNING;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.network.DualStack;
 import dev.muster.host.Distribution;
+import dev.muster.host.SearchPath;
 import dev.muster.net.config.OverlayConfig;
 import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.host.EgressSubnet;
@@ -113,6 +114,13 @@ public final class Preflight {
                     "libnftables cannot be loaded: " + missing.get() + ".",
                     "Install it: " + Distribution.ofHost().install("nftables") + ".");
             return;
+        }
+        if (SearchPath.ofProcess().find("nft").isEmpty()) {
+            findings.add(new PreflightFinding(
+                    WARNING,
+                    "nft",
+                    "The program nft is missing. The daemon needs it while it has more than 1,024 open files.",
+                    "Install it: " + Distribution.ofHost().install("nftables") + "."));
         }
         probe(Preflight::tables).ifPresent(findings::add);
     }
