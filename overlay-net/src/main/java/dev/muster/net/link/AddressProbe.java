@@ -3,6 +3,7 @@ package dev.muster.net.link;
 import static dev.muster.net.link.NetlinkRequest.Family.UNSPEC;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import dev.muster.host.Sleep;
 import dev.muster.net.plan.Ipv4;
 import java.lang.foreign.Arena;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Asks whether other hosts on a link have an address of this host (RFC 5227). This changes nobody's ARP cache. Any thread;
@@ -79,7 +79,7 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
             }
             for (int i = 0; i < PROBES; i++) {
                 var _ = ArpProbes.send(socket, link, MAC.parseHex(mac), MAC.parseHex("ff:ff:ff:ff:ff:ff"), address);
-                LockSupport.parkNanos(PAUSE.toNanos());
+                Sleep.sleep(PAUSE);
             }
             var found = new TreeSet<String>();
             for (int i = 0; i < MAX_ANSWERS && Libc.poll(socket, packet) > 0; i++) {

@@ -6,8 +6,10 @@ import static dev.muster.net.link.NetlinkRequest.Family.UNSPEC;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 
+import dev.muster.host.Sleep;
 import dev.muster.net.plan.Ipv4;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.math.BigInteger;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -20,7 +22,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -175,7 +176,9 @@ public final class HostInterfaces implements AutoCloseable {
         try (var sender = new DatagramSocket()) {
             sender.send(new DatagramPacket(new byte[0], 0, address, DISCARD_PORT));
         }
-        LockSupport.parkNanos(NEIGHBOUR_WAIT.toNanos());
+        if (!Sleep.trySleep(NEIGHBOUR_WAIT)) {
+            throw new InterruptedIOException("the search for another machine with this address was interrupted");
+        }
         var request = new NetlinkRequest("list neighbours", RTM_GETNEIGH, 0).neighbour(family(address), 0, 0, 0);
         return socket.dump(request, NDMSG).stream()
                 .filter(entry -> entry.intAt(4) == link.index)

@@ -5,13 +5,13 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 
 import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.host.Sleep;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -109,7 +109,9 @@ public final class Ipv6Requests {
                         .map(ByteBuffer::wrap)
                         .collect(Collectors.toCollection(HashSet::new));
         for (int waited = 0; !waiting.isEmpty() && waited < MAX_WAIT_MILLIS; waited++) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(waited, 1)));
+            if (waited > 0 && !Sleep.trySleep(Duration.ofMillis(1))) {
+                return;
+            }
             socket.dump(request, RTMSG)
                     .forEach(route -> route.bytes(RTA_DST).map(ByteBuffer::wrap).ifPresent(waiting::remove));
         }

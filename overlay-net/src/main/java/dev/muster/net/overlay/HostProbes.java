@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ public final class HostProbes implements AutoCloseable {
     private final NetworkNamespace host;
     private final String link;
     private final Runnable changed;
-    private @Nullable Thread thread;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private boolean started;
     private @Nullable ArpProbes arp;
 
     /** Address in the ingress network → data path address. */
@@ -57,7 +59,6 @@ public final class HostProbes implements AutoCloseable {
 
     private volatile Optional<PeerReport> peers = Optional.empty();
     private volatile Set<String> silent = Set.of();
-    private volatile boolean closed;
 
     /** Runs {@code changed} on the probes' thread when {@link #silent} has changed. */
     public HostProbes(NetworkNamespace host, String link, Runnable changed) {
@@ -87,11 +88,12 @@ public final class HostProbes implements AutoCloseable {
         targets = next;
         watched = ingressBridge.isEmpty() ? Map.of() : watched(networks);
         boolean begins = wasIdle && !isIdle();
-        if (begins && thread == null) {
+        if (begins && !started) {
             var socket = EchoSocket.open(host, link);
-            thread = Thread.ofPlatform().daemon().name("host-probes").start(() -> run(socket));
+            Thread.ofPlatform().daemon().name("host-probes").start(() -> run(socket));
+            started = true;
         } else if (begins) {
-            LockSupport.unpark(thread);
+            notifyAll();
         }
         if (arp != null && ingressBridge.filter(arp::uses).isEmpty()) {
             closeArp();
@@ -154,13 +156,16 @@ public final class HostProbes implements AutoCloseable {
         var watch = new PeerWatch();
         var unanswered = new HashSet<Ipv4>();
         try (socket) {
-            while (!closed) {
+            while (isOpen()) {
                 var round = targets;
                 var asked = socket.ask(round.keySet());
                 var ring = watched;
                 unanswered.addAll(ring.keySet());
                 askByArp(unanswered);
-                LockSupport.parkNanos(Math.max(PAUSE.toNanos(), PAUSE_PER_HOST.toNanos() * round.size()));
+                long pause = Math.max(PAUSE.toNanos(), PAUSE_PER_HOST.toNanos() * round.size());
+                if (closed.await(pause, TimeUnit.NANOSECONDS)) {
+                    return;
+                }
                 var answered = new HashSet<>(socket.answers());
                 unanswered.clear();
                 unanswered.addAll(round.keySet());
@@ -170,15 +175,25 @@ public final class HostProbes implements AutoCloseable {
                 var found = watch.round(ring, byArp, answered);
                 peers = ring.isEmpty() ? Optional.empty() : Optional.of(found);
                 report(hosts(round, liveness.round(asked, answered)));
-                while (isIdle() && peers.isEmpty() && silent.isEmpty() && !closed) {
-                    LockSupport.park();
-                }
+                awaitWork();
             }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } catch (KernelException e) {
             LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed: " + e.getMessage());
             peers = Optional.empty();
             report(Set.of());
         }
+    }
+
+    private synchronized void awaitWork() throws InterruptedException {
+        while (isIdle() && peers.isEmpty() && silent.isEmpty() && isOpen()) {
+            wait();
+        }
+    }
+
+    private boolean isOpen() {
+        return closed.getCount() > 0;
     }
 
     /** A host that has joined again also has the address of its former node, which never answers. */
@@ -195,7 +210,7 @@ public final class HostProbes implements AutoCloseable {
     }
 
     private void report(Set<String> now) {
-        if (!closed && !now.equals(silent)) {
+        if (isOpen() && !now.equals(silent)) {
             silent = now;
             changed.run();
             LOG.log(
@@ -207,8 +222,8 @@ public final class HostProbes implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        closed = true;
+        closed.countDown();
         closeArp();
-        LockSupport.unpark(thread);
+        notifyAll();
     }
 }

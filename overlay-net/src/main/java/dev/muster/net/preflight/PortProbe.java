@@ -3,6 +3,7 @@ package dev.muster.net.preflight;
 import dev.muster.api.PortFault;
 import dev.muster.api.PortProbeSpec;
 import dev.muster.api.PortReport;
+import dev.muster.host.Sleep;
 import dev.muster.net.lb.HostTable.Target;
 import dev.muster.net.lb.NftablesException;
 import dev.muster.net.lb.PortProbeTable;
@@ -24,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -158,8 +158,7 @@ public final class PortProbe implements AutoCloseable {
                 sendErrors.put(tunnel, String.valueOf(e.getMessage()));
             }
         }
-        LockSupport.parkNanos(ROUND.toNanos());
-        if (Thread.currentThread().isInterrupted()) {
+        if (!Sleep.trySleep(ROUND)) {
             throw new RpcFailure(RpcCode.CANCELED, "the port check was interrupted");
         }
         connecting.entrySet().removeIf(attempt -> hasEnded(attempt.getKey(), attempt.getValue()));

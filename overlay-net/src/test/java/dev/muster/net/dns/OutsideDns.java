@@ -1,5 +1,6 @@
 package dev.muster.net.dns;
 
+import dev.muster.host.Sleep;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,9 +11,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A name server on port 53 of an address: every name ending in "known" is 192.0.2.55; "large.known" is truncated over
@@ -61,7 +61,7 @@ public final class OutsideDns implements AutoCloseable {
                 var packet = new DatagramPacket(new byte[4096], 4096);
                 udp.receive(packet);
                 var answer = answer(ByteBuffer.wrap(packet.getData(), 0, packet.getLength()), false);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
+                Sleep.sleep(Duration.ofMillis(delayMillis));
                 udp.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
             }
         } catch (IOException e) {
