@@ -31,12 +31,12 @@ public record BridgeAddresses(BridgeNetwork network, List<BridgeEndpoint> others
         }
 
         static Span all(String subnet) {
-            return Subnet.parse(subnet)
-                    .map(v4 -> new Span(BigInteger.valueOf(v4.first()), BigInteger.valueOf(v4.last()), v4.prefixBits()))
-                    .or(() -> Ipv6Subnet.parse(subnet)
-                            .map(v6 -> new Span(
-                                    v6.first(), v6.first().add(v6.size()).subtract(BigInteger.ONE), v6.prefixBits())))
-                    .orElseThrow();
+            var v4 = Subnet.parse(subnet).orElse(null);
+            if (v4 != null) {
+                return new Span(BigInteger.valueOf(v4.first()), BigInteger.valueOf(v4.last()), v4.prefixBits());
+            }
+            var v6 = Ipv6Subnet.parse(subnet).orElseThrow();
+            return new Span(v6.first(), v6.first().add(v6.size()).subtract(BigInteger.ONE), v6.prefixBits());
         }
 
         /** The addresses that are given to containers that ask for none. */

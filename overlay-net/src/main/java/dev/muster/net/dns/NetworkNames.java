@@ -88,9 +88,11 @@ public record NetworkNames(
 
     /** The hostname of a task, if its service sets one that a DNS answer can hold. */
     private static Optional<String> chosenHostname(NetworkEndpoint task) {
+        if (task.getServiceId().isEmpty()) {
+            return Optional.empty();
+        }
         return task.getNamesList().stream()
                 .skip(1)
-                .filter(_ -> !task.getServiceId().isEmpty())
                 .filter(CHOSEN_HOSTNAME.asMatchPredicate())
                 .findFirst();
     }

@@ -60,9 +60,14 @@ sealed interface Resolution {
 
     /** A name of the container's own stack wins even while it has no addresses: another stack's service is no substitute. */
     private static Optional<List<Ipv4>> addresses(String name, SandboxView view, Map<String, NetworkNames> names) {
-        return first(view, names, network -> network.inStackOf(view.id(), name))
-                .or(() -> first(view, names, network -> network.of(name)))
-                .or(() -> Optional.ofNullable(view.aliases().get(name)));
+        var inStack = first(view, names, network -> network.inStackOf(view.id(), name));
+        if (inStack.isPresent()) {
+            return inStack;
+        }
+        var inNetwork = first(view, names, network -> network.of(name));
+        return inNetwork.isPresent()
+                ? inNetwork
+                : Optional.ofNullable(view.aliases().get(name));
     }
 
     /** The answer of the first network that has addresses, or else of one that knows the name. */
@@ -81,12 +86,11 @@ sealed interface Resolution {
 
     /** All addresses of a name are in one network. */
     private static Resolution ipv6(List<Ipv4> addresses, SandboxView view, Map<String, NetworkNames> names) {
-        return addresses.stream()
-                .findFirst()
-                .flatMap(first -> networkOf(first, view, names))
-                .flatMap(NetworkNames::ipv6)
-                .<Resolution>map(ipv6 -> new Ipv6(addresses, ipv6))
-                .orElseGet(() -> new Addresses(List.of()));
+        if (addresses.isEmpty()) {
+            return new Addresses(List.of());
+        }
+        var ipv6 = networkOf(addresses.getFirst(), view, names).flatMap(NetworkNames::ipv6);
+        return ipv6.isPresent() ? new Ipv6(addresses, ipv6.get()) : new Addresses(List.of());
     }
 
     private static Optional<NetworkNames> networkOf(Ipv4 address, SandboxView view, Map<String, NetworkNames> names) {
@@ -101,14 +105,15 @@ sealed interface Resolution {
 
     private static Resolution pointer(
             byte[] address, DnsMessage.Query query, SandboxView view, Map<String, NetworkNames> names) {
-        return networks(view, names)
+        var network = networks(view, names)
                 .flatMap(known -> known.ipv6().stream())
                 .filter(ipv6 -> ipv6.contains(address))
-                .findFirst()
-                .map(ipv6 -> ipv6.ipv4(address)
-                        .map(ipv4 -> pointer(ipv4, query, view, names))
-                        .orElseGet(Unknown::new))
-                .orElseGet(() -> outside(view));
+                .findFirst();
+        if (network.isEmpty()) {
+            return outside(view);
+        }
+        var ipv4 = network.get().ipv4(address);
+        return ipv4.isPresent() ? pointer(ipv4.get(), query, view, names) : new Unknown();
     }
 
     private static Resolution pointer(

@@ -30,9 +30,12 @@ public final class EgressSubnet {
         try (var host = config.openHost();
                 var links = HostLinks.open(host, config.prefix())) {
             var routes = links.routes();
-            var chosen = links.egressSubnet()
-                    .or(() -> remembered.filter(subnet -> hasNamespaces(config) || routes.allows(subnet)))
-                    .or(routes::choose);
+            var chosen = links.egressSubnet();
+            if (chosen.isEmpty()) {
+                boolean stillUsable =
+                        remembered.isPresent() && (hasNamespaces(config) || routes.allows(remembered.get()));
+                chosen = stillUsable ? remembered : routes.choose();
+            }
             if (chosen.isPresent() && !chosen.equals(remembered)) {
                 write(file, chosen.get());
             }

@@ -218,15 +218,12 @@ public final class HostSide implements AutoCloseable {
         }
         var member = wanted.map(found -> found.tables().nodeAddress());
         var cutOff = ingress == null ? member.flatMap(links::addressCutOffBy) : Optional.<Ipv4>empty();
-        var network = wanted.filter(_ -> cutOff.isEmpty());
-        if (network.isPresent()) {
-            if (ingress != network.get()) {
-                links.joinIngress(network.get().bridge());
-                ingress = network.get();
-            }
-        } else {
+        if (wanted.isEmpty() || cutOff.isPresent()) {
             links.leaveIngress();
             ingress = null;
+        } else if (ingress != wanted.get()) {
+            links.joinIngress(wanted.get().bridge());
+            ingress = wanted.get();
         }
         peers = hosts;
         if (encrypts != anyEncrypted) {
@@ -356,7 +353,7 @@ public final class HostSide implements AutoCloseable {
         open.keySet().removeAll(reserved());
         var addressed = new HashMap<>(hostPortAddresses);
         addressed.putAll(meshAddresses);
-        var untracked = Optional.of(underlay).filter(_ -> !tracking.needed());
+        var untracked = tracking.needed() ? Optional.<Ipv4>empty() : Optional.of(underlay);
         var frame =
                 new HostTable.Frame(links.egressLink(), egress.gateway(), links.ingressLink(), tunnelPort, untracked);
         var senders = new TreeSet<>(peers);

@@ -25,11 +25,8 @@ public final class EgressPool {
      */
     public static Optional<Ipv4> next(Subnet subnet, Set<Ipv4> used, Optional<Ipv4> last) {
         int capacity = (int) Math.min(subnet.size() - 1, Integer.MAX_VALUE) - GATEWAY - 1;
-        int start = last.map(Ipv4::number)
-                        .filter(subnet::contains)
-                        .map(number -> (int) (number - subnet.first()))
-                        .orElse(GATEWAY)
-                - GATEWAY;
+        boolean continues = last.isPresent() && subnet.contains(last.get().number());
+        int start = continues ? (int) (last.get().number() - subnet.first()) - GATEWAY : 0;
         for (int i = 0; i < capacity; i++) {
             var candidate = Ipv4.of(subnet.first() + GATEWAY + 1 + (start + i) % capacity);
             if (!used.contains(candidate)) {

@@ -93,9 +93,10 @@ public final class SandboxBuilder {
                 endpoints.of(spec).stream().map(endpoint -> endpoint.tables()).toList();
         // Connections to the outside would end if a new bridge network took the place of the link.
         boolean inUse = held.isPresent() && overlays.stream().anyMatch(overlay -> !overlay.internal());
-        return inUse || SandboxRoutes.needsEgress(spec, overlays)
-                ? held.or(() -> Optional.of(host.egress().choose()))
-                : Optional.empty();
+        if (!inUse && !SandboxRoutes.needsEgress(spec, overlays)) {
+            return Optional.empty();
+        }
+        return Optional.of(held.orElseGet(() -> host.egress().choose()));
     }
 
     /** Creates the whole sandbox. If a step fails, nothing remains. */
@@ -117,13 +118,15 @@ public final class SandboxBuilder {
             var tables = SandboxTable.first(
                     sockets.udpPort(), sockets.tcpPort(), ingress, record.spec().mapsUsers());
             writeTables(() -> nftables.run(tables), () -> ingress.flatMap(_ -> Preflight.probe(Preflight::mesh)));
-            endpoints
-                    .inMesh(record)
-                    .findFirst()
-                    .flatMap(mesh -> record.firstAddressBesides(mesh.tables().id())
-                            .map(own -> SandboxTable.toHostname(SandboxLinks.name(mesh.position()), own)))
-                    .ifPresent(table -> KernelErrors.tolerate(
-                            "published ports on the hostname of container " + record.id(), () -> nftables.run(table)));
+            var mesh = endpoints.inMesh(record).findFirst();
+            var own = mesh.flatMap(
+                    found -> record.firstAddressBesides(found.tables().id()));
+            if (own.isPresent()) {
+                var table = SandboxTable.toHostname(
+                        SandboxLinks.name(mesh.orElseThrow().position()), own.get());
+                KernelErrors.tolerate(
+                        "published ports on the hostname of container " + record.id(), () -> nftables.run(table));
+            }
         } catch (RuntimeException e) {
             sockets.close();
             throw e;
@@ -173,13 +176,14 @@ public final class SandboxBuilder {
                 SandboxRoutes.bridge(links, link, endpoint);
             }
         }
-        record.egress().filter(_ -> wanted.test(SandboxRecord.EGRESS)).ifPresent(address -> {
+        if (record.egress().isPresent() && wanted.test(SandboxRecord.EGRESS)) {
+            var address = record.egress().get();
             int position = record.egressPosition();
             var link = SandboxLinks.Link.at(position);
             host.egress().plug(address, end(inside, link, record.egressMac().orElseThrow()));
             links.address(position, host.egress().withPrefix(address));
             links.linkLocal(link, record.spec().local().getEgressLinkLocalAddressesList());
-        });
+        }
         routes.defaults(links, record);
         links.execute();
     }
@@ -292,10 +296,11 @@ public final class SandboxBuilder {
     }
 
     private void routeBack(SandboxRecord record) {
-        endpoints
-                .inMesh(record)
-                .filter(_ -> record.spec().mapsUsers())
-                .forEach(endpoint -> configure(record, links -> SandboxRoutes.waysBack(links, endpoint, false)));
+        if (record.spec().mapsUsers()) {
+            endpoints
+                    .inMesh(record)
+                    .forEach(endpoint -> configure(record, links -> SandboxRoutes.waysBack(links, endpoint, false)));
+        }
     }
 
     /** Whether clients come in over IPv6 through any host. */
@@ -305,21 +310,27 @@ public final class SandboxBuilder {
 
     /** Gives a sandbox IPv6 on the links through which IPv6 clients may come, and on its way out. Idempotent. */
     void addIpv6(SandboxRecord record) {
-        var mesh = endpoints.inMesh(record).filter(_ -> meshHasIpv6()).findFirst();
+        var mesh = endpoints.inMesh(record).findFirst();
+        boolean byMesh = mesh.isPresent() && meshHasIpv6();
         boolean direct = record.routedAddress().isPresent() && host.ipv6().active();
-        if (mesh.isEmpty() && !direct) {
+        if (!byMesh && !direct) {
             return;
         }
-        mesh.flatMap(_ -> endpoints.ingress(record, true)).ifPresent(on -> run(record, SandboxTable.ipv6(on)));
-        record.gateway()
-                .filter(_ -> direct && !record.hostPorts().isEmpty())
-                .ifPresent(gateway -> gateway.address6()
-                        .ifPresent(own -> run(
-                                record, SandboxTable.ownIpv6(gateway.address().address(), Ipv6Subnet.text(own)))));
+        if (byMesh) {
+            endpoints.ingress(record, true).ifPresent(on -> run(record, SandboxTable.ipv6(on)));
+        }
+        var gateway = record.gateway();
+        if (gateway.isPresent() && direct && !record.hostPorts().isEmpty()) {
+            var ipv4 = gateway.get().address().address();
+            gateway.get().address6().ifPresent(own -> run(record, SandboxTable.ownIpv6(ipv4, Ipv6Subnet.text(own))));
+        }
         configure(record, links -> {
-            mesh.ifPresent(endpoint -> SandboxRoutes.meshIpv6(links, endpoint));
-            mesh.filter(_ -> record.spec().mapsUsers())
-                    .ifPresent(endpoint -> SandboxRoutes.waysBack(links, endpoint, true));
+            if (byMesh) {
+                SandboxRoutes.meshIpv6(links, mesh.orElseThrow());
+                if (record.spec().mapsUsers()) {
+                    SandboxRoutes.waysBack(links, mesh.orElseThrow(), true);
+                }
+            }
             if (direct) {
                 routes.derivedIpv6(links, record);
             }
@@ -338,15 +349,18 @@ public final class SandboxBuilder {
 
     private void unplug(SandboxRecord record, Predicate<String> goes) {
         for (var attachment : record.spec().attachments()) {
-            networks.get(attachment.getNetworkId())
-                    .filter(_ -> goes.test(attachment.getNetworkId()))
-                    .ifPresent(network -> network.unplug(
-                            InterfaceAddress.parse(attachment.getAddress()).address()));
+            var network = networks.get(attachment.getNetworkId());
+            if (network.isPresent() && goes.test(attachment.getNetworkId())) {
+                network.get()
+                        .unplug(InterfaceAddress.parse(attachment.getAddress()).address());
+            }
         }
         record.spec().bridges().stream()
                 .filter(endpoint -> goes.test(endpoint.network().id()))
                 .forEach(host.bridges()::release);
-        record.egress().filter(_ -> goes.test(SandboxRecord.EGRESS)).ifPresent(host.egress()::unplug);
+        if (goes.test(SandboxRecord.EGRESS)) {
+            record.egress().ifPresent(host.egress()::unplug);
+        }
     }
 
     private void inside(SandboxRecord record, Consumer<NetworkNamespace> work) {
