@@ -149,7 +149,7 @@ public final class DnsServer implements AutoCloseable {
                 answer.accept(DnsMessage.ipv6Addresses(query, rotated(addresses), network, bytes));
             case Resolution.Pointer(var name) -> answer.accept(DnsMessage.pointer(query, name));
             case Resolution.Unknown _ -> answer.accept(DnsMessage.empty(query, DnsMessage.NXDOMAIN));
-            case Resolution.Elsewhere _ -> forward(listener, query, message, tcp, answer);
+            case Resolution.Forwarded _ -> forward(listener, query, message, tcp, answer);
         }
     }
 

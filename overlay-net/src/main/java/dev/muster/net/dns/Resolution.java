@@ -24,7 +24,7 @@ sealed interface Resolution {
     record Unknown() implements Resolution {}
 
     /** The query is forwarded to an outside server. */
-    record Elsewhere() implements Resolution {}
+    record Forwarded() implements Resolution {}
 
     String TASKS = "tasks.";
 
@@ -47,7 +47,7 @@ sealed interface Resolution {
         if (reversed.isPresent()) {
             return pointer(reversed.get(), query, view, names);
         }
-        return view.forwards() && !ours(name, query.type(), view) ? new Elsewhere() : new Unknown();
+        return view.forwards() && !ours(name, query.type(), view) ? new Forwarded() : new Unknown();
     }
 
     /** No top-level domain is called "tasks", so such names are not forwarded. */
@@ -137,6 +137,6 @@ sealed interface Resolution {
     }
 
     private static Resolution outside(SandboxView view) {
-        return view.forwards() ? new Elsewhere() : new Unknown();
+        return view.forwards() ? new Forwarded() : new Unknown();
     }
 }

@@ -23,7 +23,7 @@ record PortRules(IpVersion version, String name) {
      * retry can reach another task.
      */
     String frame(String ingressLink) {
-        var elsewhere = "meta l4proto . th dport @confined " + version.family
+        var onOtherAddress = "meta l4proto . th dport @confined " + version.family
                 + " daddr . meta l4proto . th dport != @addressed accept";
         return """
                 table %1$s %2$s {
@@ -58,7 +58,7 @@ record PortRules(IpVersion version, String name) {
                         name,
                         version.addressType,
                         ingressLink,
-                        elsewhere,
+                        onOtherAddress,
                         RetryChains.chains(version, "iifname \"" + ingressLink + "\" "),
                         SlotsText.map(version, SELECTOR),
                         HalfClosed.POLICY);

@@ -69,7 +69,7 @@ final class ResolutionTest {
     void aNameMaySayWhichNetworkIsMeant() {
         assertThat(ask("web.shop_back", DnsClient.A, true, "front", "back"))
                 .isEqualTo(new Resolution.Addresses(List.of(BACK_VIP)));
-        assertThat(ask("web.shop_back", DnsClient.A, true, "front")).isEqualTo(new Resolution.Elsewhere());
+        assertThat(ask("web.shop_back", DnsClient.A, true, "front")).isEqualTo(new Resolution.Forwarded());
         var pointer = (Resolution.Pointer) ask("100.1.0.10.in-addr.arpa", DnsClient.PTR, true, "front");
         assertThat(ask(pointer.name(), DnsClient.A, true, "front"))
                 .as("the answer to a reverse lookup leads back")
@@ -79,7 +79,7 @@ final class ResolutionTest {
     @Test
     void unknownNamesAreForwarded() {
         for (var name : List.of("nas", "db", "example.org", "tasks.example.org", "7.7.7.7.in-addr.arpa")) {
-            assertThat(ask(name, DnsClient.A, true, "front")).as(name).isEqualTo(new Resolution.Elsewhere());
+            assertThat(ask(name, DnsClient.A, true, "front")).as(name).isEqualTo(new Resolution.Forwarded());
             assertThat(ask(name, DnsClient.A, false, "front")).as(name).isEqualTo(new Resolution.Unknown());
         }
         assertThat(ask("tasks.nobody", DnsClient.A, true, "front")).isEqualTo(new Resolution.Unknown());
@@ -88,7 +88,7 @@ final class ResolutionTest {
     @Test
     void aShortNameIsCompletedFirstWhereTheUserSaysSo() {
         assertThat(ask("nas", DnsClient.A, true, true, "front")).isEqualTo(new Resolution.Unknown());
-        assertThat(ask("nas.corp.example", DnsClient.A, true, true, "front")).isEqualTo(new Resolution.Elsewhere());
+        assertThat(ask("nas.corp.example", DnsClient.A, true, true, "front")).isEqualTo(new Resolution.Forwarded());
     }
 
     @Test
@@ -104,7 +104,7 @@ final class ResolutionTest {
         assertThat(ask("100.1.0.10.in-addr.arpa", DnsClient.PTR, true, "front"))
                 .isEqualTo(new Resolution.Pointer("web.front"));
         assertThat(ask("101.1.0.10.in-addr.arpa", DnsClient.PTR, true, "front")).isEqualTo(new Resolution.Unknown());
-        assertThat(ask("100.1.0.10.in-addr.arpa", DnsClient.PTR, true, "back")).isEqualTo(new Resolution.Elsewhere());
+        assertThat(ask("100.1.0.10.in-addr.arpa", DnsClient.PTR, true, "back")).isEqualTo(new Resolution.Forwarded());
     }
 
     @Test

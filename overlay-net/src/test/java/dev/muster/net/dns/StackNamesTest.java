@@ -161,7 +161,7 @@ final class StackNamesTest {
     void theTasksOfARemovedStackKnowEachOtherToTheirEnd() {
         service(OWN, "shop", "db", 30, true);
         remove("shop_db");
-        assertThat(resolve("shop_app.1", "shop_db", DnsClient.A)).isEqualTo(new Resolution.Elsewhere());
+        assertThat(resolve("shop_app.1", "shop_db", DnsClient.A)).isEqualTo(new Resolution.Forwarded());
 
         remove("shop_app");
         assertThat(ask("db")).containsExactly("10.0.2.31");
