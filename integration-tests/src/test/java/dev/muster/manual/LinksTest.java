@@ -27,10 +27,14 @@ class LinksTest {
     }
 
     @Test
-    void theReadmeLinksEveryPageOfTheManual() {
-        assertThat(Links.of(Manual.ROOT.resolve("README.md")))
-                .map(Manual.ROOT::resolve)
-                .containsAll(Manual.pages());
+    void theOverviewLinksEveryOtherPageOfTheManual() {
+        var overview = Manual.DOCS.resolve("index.md");
+
+        assertThat(Links.of(overview))
+                .map(Manual.DOCS::resolve)
+                .containsAll(Manual.pages().stream()
+                        .filter(page -> !page.equals(overview))
+                        .toList());
     }
 
     @Test
