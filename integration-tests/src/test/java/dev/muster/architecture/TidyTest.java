@@ -41,7 +41,7 @@ class TidyTest {
             "\\b(Instant|LocalDateTime|ZonedDateTime|OffsetDateTime)\\.now\\(\\)|System\\.(nanoTime|currentTimeMillis)"
                     + "|Math\\.random|UUID\\.randomUUID|Clock\\.system|InstantSource\\.system");
     private static final Pattern UNSEEDED = Pattern.compile("Math\\.random|UUID\\.random");
-    private static final Pattern OWN_SLEEP = Pattern.compile("Thread(\\.|::)sleep|TimeUnit\\.\\w+\\.sleep");
+    private static final Pattern OWN_SLEEP = Pattern.compile("Thread(\\.|::)sleep|TimeUnit\\.\\w+\\.sleep|parkNanos");
     private static final Pattern OWN_BACKOFF_OR_UNIT = Pattern.compile(
             "(\\w+) = [^;]*\\b\\1\\.multipliedBy\\(2\\)"
                     + "|multipliedBy\\(1L? <<|\\+\\s*\" ?[kMGT]i?B\\b|\\.to[A-Z][a-z]+s\\(\\)\\s*\\+\\s*\" (m?s|min|minutes|h|hours|days)\\b");
