@@ -1,12 +1,11 @@
 package dev.muster.rpc;
 
+import dev.muster.host.StateLock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** One side of a conversation whose other side is in the same process. */
 public final class LocalConversation<S, H> implements Conversation<S, H> {
@@ -32,45 +31,38 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
 
     /** The messages of one direction. */
     private static final class Pipe<T> {
-        private final ReentrantLock lock = new ReentrantLock();
-        private final Condition changed = lock.newCondition();
+        private final StateLock lock = new StateLock();
         private final Deque<T> messages = new ArrayDeque<>();
         private boolean ended;
         private boolean broken;
 
         void put(T message) throws IOException {
-            lock.lock();
-            try {
+            try (var _ = lock.hold()) {
                 while (!ended && !broken && messages.size() == AHEAD) {
-                    changed.await();
+                    lock.awaitSignal();
                 }
                 if (ended || broken) {
                     throw new IOException(ended ? "this side has finished sending" : "the other side has disconnected");
                 }
                 messages.add(message);
-                changed.signalAll();
+                lock.signalAll();
             } catch (InterruptedException e) {
                 throw interrupted();
-            } finally {
-                lock.unlock();
             }
         }
 
         Optional<T> take() throws IOException {
-            lock.lock();
-            try {
+            try (var _ = lock.hold()) {
                 while (messages.isEmpty() && !ended && !broken) {
-                    changed.await();
+                    lock.awaitSignal();
                 }
                 if (messages.isEmpty() && !ended) {
                     throw new IOException("the other side has disconnected");
                 }
-                changed.signalAll();
+                lock.signalAll();
                 return Optional.ofNullable(messages.poll());
             } catch (InterruptedException e) {
                 throw interrupted();
-            } finally {
-                lock.unlock();
             }
         }
 
@@ -80,23 +72,11 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
         }
 
         void end() {
-            lock.lock();
-            try {
-                ended |= !broken;
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
+            lock.update(() -> ended |= !broken);
         }
 
         void breakOff() {
-            lock.lock();
-            try {
-                broken |= !ended;
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
+            lock.update(() -> broken |= !ended);
         }
     }
 

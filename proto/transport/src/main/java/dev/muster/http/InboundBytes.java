@@ -1,11 +1,10 @@
 package dev.muster.http;
 
+import dev.muster.host.StateLock;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InboundBytes extends InputStream {
     private final Runnable demand;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>();
     private boolean demanded;
     private boolean ended;
@@ -29,61 +27,39 @@ final class InboundBytes extends InputStream {
 
     /** Event loop: takes over the reference. */
     void offer(ByteBuf bytes) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             demanded = false;
             if (ended || failure != null) {
                 bytes.release();
                 return;
             }
             chunks.add(bytes);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     /** Event loop: a socket read brought nothing for this stream, though more was asked for. */
     boolean wantsMore() {
-        lock.lock();
-        try {
-            return demanded && !ended && failure == null;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> demanded && !ended && failure == null);
     }
 
     /** Event loop: the sender is done. */
     void end() {
-        lock.lock();
-        try {
-            ended = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> ended = true);
     }
 
     /** Event loop: the connection broke. */
     void fail(IOException cause) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (!ended && failure == null) {
                 failure = cause;
             }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     boolean ended() {
-        lock.lock();
-        try {
-            return ended;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> ended);
     }
 
     @Override
@@ -97,8 +73,7 @@ final class InboundBytes extends InputStream {
         if (length == 0) {
             return 0;
         }
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             while (chunks.isEmpty()) {
                 if (ended) {
                     return -1;
@@ -110,7 +85,7 @@ final class InboundBytes extends InputStream {
                     demanded = true;
                     demand.run();
                 }
-                changed.await();
+                lock.awaitSignal();
             }
             ByteBuf first = chunks.getFirst();
             int count = Math.min(length, first.readableBytes());
@@ -122,22 +97,17 @@ final class InboundBytes extends InputStream {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while reading from the client", e);
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Drops the unread bytes, and all bytes that arrive later. */
     @Override
     public void close() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             chunks.forEach(ByteBuf::release);
             chunks.clear();
             ended = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 }

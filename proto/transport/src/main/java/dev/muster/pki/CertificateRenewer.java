@@ -1,6 +1,7 @@
 package dev.muster.pki;
 
 import dev.muster.api.Durations;
+import dev.muster.host.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.cert.X509Certificate;
@@ -8,8 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +69,7 @@ public final class CertificateRenewer implements AutoCloseable {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Duration longestWait;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition woken = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private final Thread thread;
     private volatile Consumer<NodeIdentity> onRenewed = _ -> {};
     private volatile String failure = "";
@@ -131,13 +129,7 @@ public final class CertificateRenewer implements AutoCloseable {
 
     /** Starts a renewal immediately, after a change of role. Does not wait for the result. */
     public void renewNow() {
-        lock.lock();
-        try {
-            asked = true;
-            woken.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> asked = true);
     }
 
     /**
@@ -146,13 +138,10 @@ public final class CertificateRenewer implements AutoCloseable {
      * @param key as in {@link NodeIdentity#issuerKey}; empty: any
      */
     public void wantSigner(String key) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             notified = notified || !key.equals(signer);
             signer = key;
-            woken.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
@@ -161,25 +150,16 @@ public final class CertificateRenewer implements AutoCloseable {
      * unless it is valid under them.
      */
     public void wantRoots(TrustRoots wanted) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             notified = notified || !wanted.equals(tls.identity().roots());
             roots = wanted;
-            woken.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     @Override
     public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            woken.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> closed = true);
         thread.interrupt();
     }
 
@@ -218,23 +198,17 @@ public final class CertificateRenewer implements AutoCloseable {
     }
 
     private Optional<TrustRoots> wantedRoots() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             return Optional.ofNullable(roots)
                     .filter(wanted -> !wanted.equals(tls.identity().roots()));
-        } finally {
-            lock.unlock();
         }
     }
 
     private Optional<String> wantedSigner() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             return Optional.of(signer)
                     .filter(wanted ->
                             !wanted.isEmpty() && !tls.identity().issuerKey().equals(Optional.of(wanted)));
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -330,29 +304,20 @@ public final class CertificateRenewer implements AutoCloseable {
      * the manager sends its roots again.
      */
     private void rootsKnown() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             roots = null;
-        } finally {
-            lock.unlock();
         }
     }
 
     private Wake await(Duration wait) {
-        lock.lock();
-        try {
-            var left = wait.toNanos();
-            while (!closed && !asked && !notified && left > 0) {
-                left = woken.awaitNanos(left);
-            }
+        try (var _ = lock.hold()) {
+            lock.await(() -> closed || asked || notified, wait);
             var wake = closed ? Wake.CLOSED : asked ? Wake.ASKED : notified ? Wake.NOTIFIED : Wake.OVER;
             asked = false;
             notified = false;
             return wake;
         } catch (InterruptedException e) {
             return Wake.CLOSED;
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.wire;
 
+import dev.muster.host.StateLock;
 import dev.muster.rpc.Conversation;
 import io.grpc.Status;
 import io.grpc.stub.CallStreamObserver;
@@ -12,8 +13,6 @@ import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     /** Enough to hide a round trip. */
     private static final int AHEAD = 4;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
 
     // Guarded by the lock. It never holds more messages than were requested.
     private final Deque<H> received = new ArrayDeque<>();
@@ -62,7 +60,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     private class Receiver implements StreamObserver<H> {
         @Override
         public void onNext(H message) {
-            change(() -> received.add(message));
+            lock.update(() -> received.add(message));
         }
 
         @Override
@@ -74,7 +72,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
 
         @Override
         public void onCompleted() {
-            change(() -> allReceived = true);
+            lock.update(() -> allReceived = true);
         }
     }
 
@@ -88,25 +86,15 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     }
 
     private void wake() {
-        change(() -> {});
+        lock.update(() -> {});
     }
 
     private void breakOff(String why) {
-        change(() -> {
+        lock.update(() -> {
             if (broken.isEmpty()) {
                 broken = Optional.of(why);
             }
         });
-    }
-
-    private void change(Runnable change) {
-        lock.lock();
-        try {
-            change.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private CallStreamObserver<S> call() {
@@ -119,14 +107,13 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
 
     @Override
     public void send(S message) throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             while (broken.isEmpty() && !ended && !call().isReady()) {
                 // A call that has ended never becomes ready again.
                 if (allReceived && call() instanceof ClientCallStreamObserver) {
                     throw new IOException("the other side has ended the call");
                 }
-                changed.await();
+                lock.awaitSignal();
             }
             if (ended) {
                 throw new IOException("this side has finished sending");
@@ -135,29 +122,24 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
             call().onNext(message);
         } catch (InterruptedException e) {
             throw interrupted();
-        } finally {
-            lock.unlock();
         }
     }
 
     @Override
     public Optional<H> next() throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             while (received.isEmpty()) {
                 if (allReceived) {
                     return Optional.empty();
                 }
                 requireUnbroken();
-                changed.await();
+                lock.awaitSignal();
             }
             var message = received.removeFirst();
             call().request(1);
             return Optional.of(message);
         } catch (InterruptedException e) {
             throw interrupted();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -174,7 +156,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
 
     @Override
     public void end() {
-        change(() -> {
+        lock.update(() -> {
             if (!ended && broken.isEmpty()) {
                 ended = true;
                 call().onCompleted();
@@ -195,7 +177,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     }
 
     private void closeServed() {
-        change(() -> {
+        lock.update(() -> {
             if (ended || broken.isPresent()) {
                 return;
             }

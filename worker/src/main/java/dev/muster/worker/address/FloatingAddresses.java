@@ -6,7 +6,7 @@ import dev.muster.api.AddressReport.Role;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.SessionMessage;
 import dev.muster.host.Sleep;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.route.RouteProxy;
 import java.io.IOException;
 import java.nio.file.Files;

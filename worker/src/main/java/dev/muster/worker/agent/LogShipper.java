@@ -4,7 +4,7 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.log.LogReader;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskControllers;

@@ -11,7 +11,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.api.log.LogMerge;
 import dev.muster.api.log.LogRuns;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.log.LogFailure;
 import dev.muster.worker.log.LogLine;
 import dev.muster.worker.log.LogReader;

@@ -5,7 +5,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.service.TaskStates;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

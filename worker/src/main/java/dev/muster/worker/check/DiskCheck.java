@@ -2,7 +2,7 @@ package dev.muster.worker.check;
 
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.KernelError;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

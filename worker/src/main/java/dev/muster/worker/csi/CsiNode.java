@@ -4,7 +4,7 @@ import dev.muster.api.CsiDriver;
 import dev.muster.api.CsiReport;
 import dev.muster.api.CsiWork;
 import dev.muster.api.volume.ClusterVolumes;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -5,7 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
 import dev.muster.api.WitnessList;
 import dev.muster.api.service.TaskStates;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.runtime.containerd.GuardedCgroup;
 import java.io.IOException;
 import java.lang.System.Logger;

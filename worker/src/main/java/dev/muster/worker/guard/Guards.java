@@ -5,7 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.host.ResourceText;
 import dev.muster.host.Sleep;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.process.PidFile;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.GuardedCgroup;

@@ -1,6 +1,6 @@
 package dev.muster.worker.health;
 
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.muster.api.BlobSource;
 import dev.muster.api.FindSourceRequest;
 import dev.muster.api.FindSourceResponse;
 import dev.muster.api.LayerReport;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.muster.worker.log;
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogStream;
 import dev.muster.host.AtomicFiles;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.muster.worker.storage;
 
 import dev.muster.host.DurationText;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ContainerSummary.Phase;

@@ -9,7 +9,7 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.host.AtomicFiles;
 import dev.muster.host.ProgramFailure;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.volume.VolumeVersions;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.muster.worker.storage;
 
 import dev.muster.host.AtomicFiles;
+import dev.muster.host.StateLock;
 import dev.muster.worker.container.Containers;
-import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.muster.worker.storage;
 
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,11 +1,11 @@
 package dev.muster.worker.storage;
 
 import dev.muster.host.ProgramFailure;
+import dev.muster.host.StateLock;
 import dev.muster.pki.Caller;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import dev.muster.worker.image.pull.LayerCache;
-import dev.muster.worker.lock.StateLock;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;

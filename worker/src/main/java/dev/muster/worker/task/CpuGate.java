@@ -1,6 +1,6 @@
 package dev.muster.worker.task;
 
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.runtime.CpuLimiter;
 import java.time.Duration;
 import java.util.function.LongSupplier;

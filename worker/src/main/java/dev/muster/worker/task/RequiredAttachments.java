@@ -4,7 +4,7 @@ import dev.muster.api.AttachContainersResponse.Answer;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.Reason.Code;
 import dev.muster.host.Sleep;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

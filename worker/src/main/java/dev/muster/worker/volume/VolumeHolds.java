@@ -1,6 +1,6 @@
 package dev.muster.worker.volume;
 
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

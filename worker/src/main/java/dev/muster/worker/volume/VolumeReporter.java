@@ -7,7 +7,7 @@ import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.VolumeReport.Tombstone;
 import dev.muster.api.volume.DataCheck;
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.usage.LowDisks;
 import java.io.IOException;
 import java.nio.file.Files;

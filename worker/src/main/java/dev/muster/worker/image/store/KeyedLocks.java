@@ -1,6 +1,6 @@
 package dev.muster.worker.image.store;
 
-import dev.muster.worker.lock.StateLock.Held;
+import dev.muster.host.StateLock.Held;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
-import dev.muster.worker.lock.StateLock;
+import dev.muster.host.StateLock;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.time.Duration;
 import java.util.HashMap;

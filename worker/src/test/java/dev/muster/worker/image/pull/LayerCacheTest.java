@@ -2,9 +2,9 @@ package dev.muster.worker.image.pull;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.host.StateLock;
 import dev.muster.worker.image.ClusterImages;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
-import dev.muster.worker.lock.StateLock;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.List;

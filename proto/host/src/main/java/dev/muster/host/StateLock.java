@@ -1,4 +1,4 @@
-package dev.muster.worker.lock;
+package dev.muster.host;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +77,12 @@ public final class StateLock {
             }
             return true;
         }
+    }
+
+    /** Waits for the next signal. The caller holds the lock, and checks its state afterwards. */
+    @SuppressWarnings("WaitNotInLoop") // The caller has the loop.
+    public void awaitSignal() throws InterruptedException {
+        changed.await();
     }
 
     /** Waits for the next signal; false at the timeout. The caller holds the lock, and checks its state afterwards. */
