@@ -20,9 +20,6 @@ import java.util.TreeSet;
  * @param mac the link's hardware address
  */
 public record AddressProbe(Ipv4 address, int link, String mac) {
-    private static final int RTM_GETLINK = 18;
-    private static final int IFINFOMSG = 16;
-    private static final int IFLA_ADDRESS = 1;
     private static final int ARPHRD_ETHER = 1;
     private static final int IFF_RUNNING = 0x40;
     private static final int IFF_NOARP = 0x80;
@@ -39,9 +36,9 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
         try (var socket = NetlinkSocket.open()) {
             for (var assigned : Addresses.list(socket)) {
                 if (assigned.address().address().equals(address)) {
-                    var link = socket.ask(readLink(assigned.index()), IFINFOMSG);
+                    var link = socket.ask(readLink(assigned.index()), Links.IFINFOMSG);
                     if (link.shortAt(2) == ARPHRD_ETHER && (link.intAt(8) & (IFF_RUNNING | IFF_NOARP)) == IFF_RUNNING) {
-                        return link.bytes(IFLA_ADDRESS)
+                        return link.bytes(Links.IFLA_ADDRESS)
                                 .map(mac -> new AddressProbe(address, assigned.index(), MAC.formatHex(mac)));
                     }
                 }
@@ -51,7 +48,7 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
     }
 
     private static NetlinkRequest readLink(int index) {
-        return new NetlinkRequest("read links", RTM_GETLINK, 0).link(UNSPEC, index, 0, 0);
+        return new NetlinkRequest("read links", Links.RTM_GETLINK, 0).link(UNSPEC, index, 0, 0);
     }
 
     /** The hardware addresses of the other hosts that answer. Takes 0.6 s, also if the caller is interrupted. */
@@ -60,8 +57,8 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
         if (!found.isEmpty()) {
             // Any other link of this host in the same network may answer.
             try (var socket = NetlinkSocket.open()) {
-                for (var own : socket.dump(readLink(0), IFINFOMSG)) {
-                    own.bytes(IFLA_ADDRESS).map(MAC::formatHex).ifPresent(found::remove);
+                for (var own : socket.dump(readLink(0), Links.IFINFOMSG)) {
+                    own.bytes(Links.IFLA_ADDRESS).map(MAC::formatHex).ifPresent(found::remove);
                 }
             }
         }

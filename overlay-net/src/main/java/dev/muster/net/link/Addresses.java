@@ -10,12 +10,12 @@ import java.util.List;
 
 /** Requests about the addresses of links: what {@code ip address} does. */
 public final class Addresses {
-    private static final int RTM_NEWADDR = 20;
-    private static final int RTM_DELADDR = 21;
-    private static final int RTM_GETADDR = 22;
-    private static final int IFADDRMSG = 8;
-    private static final int IFA_ADDRESS = 1;
-    private static final int IFA_LOCAL = 2;
+    static final int RTM_NEWADDR = 20;
+    static final int RTM_DELADDR = 21;
+    static final int RTM_GETADDR = 22;
+    static final int IFADDRMSG = 8;
+    static final int IFA_ADDRESS = 1;
+    static final int IFA_LOCAL = 2;
 
     private Addresses() {}
 

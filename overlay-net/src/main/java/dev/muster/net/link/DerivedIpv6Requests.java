@@ -16,10 +16,7 @@ import java.util.stream.Collectors;
 
 /** Requests about the IPv6 addresses that are derived from our IPv4 addresses. Each is idempotent. */
 public final class DerivedIpv6Requests {
-    private static final int RTM_NEWRULE = 32;
-    private static final int FR_ACT_TO_TBL = 1;
     private static final int FRA_SRC = 2;
-    private static final int FRA_PRIORITY = 6;
     private static final int FRA_SPORT_RANGE = 23;
 
     private DerivedIpv6Requests() {}
@@ -65,10 +62,11 @@ public final class DerivedIpv6Requests {
     }
 
     private static NetlinkRequest rule(int table) {
-        return new NetlinkRequest("route IPv6 replies via table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
-                .route(0, table, 0, 0, FR_ACT_TO_TBL)
+        return new NetlinkRequest(
+                        "route IPv6 replies via table " + table, Routes.RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
+                .route(0, table, 0, 0, Routes.FR_ACT_TO_TBL)
                 .family(INET6)
-                .attribute(FRA_PRIORITY, table)
+                .attribute(Routes.FRA_PRIORITY, table)
                 .tolerating(Errno.EEXIST);
     }
 

@@ -31,27 +31,10 @@ public final class HostInterfaces implements AutoCloseable {
     public static final String FLOATING_LABEL = "lo:floating";
 
     private static final int LOOPBACK_INDEX = 1;
-    private static final int RTM_GETLINK = 18;
-    private static final int RTM_NEWADDR = 20;
-    private static final int RTM_DELADDR = 21;
-    private static final int RTM_GETADDR = 22;
-    private static final int RTM_GETROUTE = 26;
-    private static final int RTM_GETNEIGH = 30;
-    private static final int IFINFOMSG = 16;
-    private static final int IFADDRMSG = 8;
-    private static final int RTMSG = 12;
-    private static final int NDMSG = 12;
-    private static final int IFLA_IFNAME = 3;
     private static final int IFF_RUNNING = 0x40;
-    private static final int IFA_ADDRESS = 1;
-    private static final int IFA_LOCAL = 2;
     private static final int IFA_LABEL = 3;
     private static final int IFA_CACHEINFO = 6;
     private static final int RT_SCOPE_HOST = 254;
-    private static final int RT_TABLE_MAIN = 254;
-    private static final int RTA_OIF = 4;
-    private static final int NDA_DST = 1;
-    private static final int NDA_LLADDR = 2;
     private static final int NUD_FAILED = 0x20;
     private static final int DISCARD_PORT = 9;
 
@@ -101,31 +84,33 @@ public final class HostInterfaces implements AutoCloseable {
     }
 
     public List<Assigned> addresses() {
-        var request = new NetlinkRequest("list addresses", RTM_GETADDR, 0)
+        var request = new NetlinkRequest("list addresses", Addresses.RTM_GETADDR, 0)
                 .address(0, 0)
                 .family(UNSPEC);
-        return socket.dump(request, IFADDRMSG).stream()
+        return socket.dump(request, Addresses.IFADDRMSG).stream()
                 .filter(reply -> reply.byteAt(0) == INET || reply.byteAt(0) == INET6)
-                .flatMap(reply -> reply.bytes(IFA_LOCAL).or(() -> reply.bytes(IFA_ADDRESS)).stream()
+                .flatMap(reply -> reply.bytes(Addresses.IFA_LOCAL).or(() -> reply.bytes(Addresses.IFA_ADDRESS)).stream()
                         .map(octets -> new Assigned(reply.intAt(4), Connections.address(octets), reply.byteAt(1))))
                 .toList();
     }
 
     public Interface link(int index) {
         var reply = socket.ask(
-                new NetlinkRequest("read link " + index, RTM_GETLINK, 0).link(UNSPEC, index, 0, 0), IFINFOMSG);
-        return new Interface(index, reply.text(IFLA_IFNAME).orElse(""), (reply.intAt(8) & IFF_RUNNING) != 0);
+                new NetlinkRequest("read link " + index, Links.RTM_GETLINK, 0).link(UNSPEC, index, 0, 0),
+                Links.IFINFOMSG);
+        return new Interface(index, reply.text(Links.IFLA_IFNAME).orElse(""), (reply.intAt(8) & IFF_RUNNING) != 0);
     }
 
     /** The link of the default route for addresses of this one's version. */
     public Optional<Integer> defaultLink(InetAddress like) {
-        var request = new NetlinkRequest("list routes", RTM_GETROUTE, 0)
+        var request = new NetlinkRequest("list routes", Routes.RTM_GETROUTE, 0)
                 .route(0, 0, 0, 0, 0)
                 .family(family(like));
-        return socket.dump(request, RTMSG).stream()
-                .filter(route ->
-                        route.byteAt(0) == family(like) && route.byteAt(1) == 0 && route.byteAt(4) == RT_TABLE_MAIN)
-                .flatMap(route -> route.number(RTA_OIF).stream())
+        return socket.dump(request, Routes.RTMSG).stream()
+                .filter(route -> route.byteAt(0) == family(like)
+                        && route.byteAt(1) == 0
+                        && route.byteAt(4) == Routes.RT_TABLE_MAIN)
+                .flatMap(route -> route.number(Routes.RTA_OIF).stream())
                 .findFirst();
     }
 
@@ -135,10 +120,12 @@ public final class HostInterfaces implements AutoCloseable {
      */
     public void acceptQuietly(InetAddress address, Interface link, boolean present) {
         var request = new NetlinkRequest(
-                        "assign a floating address to the loopback link", RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL)
+                        "assign a floating address to the loopback link",
+                        Addresses.RTM_NEWADDR,
+                        NLM_F_CREATE | NLM_F_EXCL)
                 .address(bits(address), LOOPBACK_INDEX, RT_SCOPE_HOST)
                 .family(family(address))
-                .attribute(IFA_LOCAL, address.getAddress())
+                .attribute(Addresses.IFA_LOCAL, address.getAddress())
                 .tolerating(Errno.EEXIST);
         if (address instanceof Inet4Address) {
             var settings = "ipv4/conf/" + link.name();
@@ -160,10 +147,10 @@ public final class HostInterfaces implements AutoCloseable {
     }
 
     public void remove(Assigned one) {
-        socket.execute(new NetlinkRequest("remove a floating address", RTM_DELADDR, 0)
+        socket.execute(new NetlinkRequest("remove a floating address", Addresses.RTM_DELADDR, 0)
                 .address(one.prefixBits, one.link)
                 .family(family(one.address))
-                .attribute(IFA_LOCAL, one.address.getAddress())
+                .attribute(Addresses.IFA_LOCAL, one.address.getAddress())
                 .tolerating(Errno.EADDRNOTAVAIL, Errno.ENODEV));
     }
 
@@ -179,13 +166,14 @@ public final class HostInterfaces implements AutoCloseable {
         if (!Sleep.trySleep(NEIGHBOUR_WAIT)) {
             throw new InterruptedIOException("the search for another machine with this address was interrupted");
         }
-        var request = new NetlinkRequest("list neighbours", RTM_GETNEIGH, 0).neighbour(family(address), 0, 0, 0);
-        return socket.dump(request, NDMSG).stream()
+        var request =
+                new NetlinkRequest("list neighbours", Neighbours.RTM_GETNEIGH, 0).neighbour(family(address), 0, 0, 0);
+        return socket.dump(request, Neighbours.NDMSG).stream()
                 .filter(entry -> entry.intAt(4) == link.index)
-                .filter(entry -> entry.bytes(NDA_DST)
+                .filter(entry -> entry.bytes(Neighbours.NDA_DST)
                         .filter(octets -> Arrays.equals(octets, address.getAddress()))
                         .isPresent())
-                .flatMap(entry -> entry.bytes(NDA_LLADDR).stream())
+                .flatMap(entry -> entry.bytes(Neighbours.NDA_LLADDR).stream())
                 .filter(octets -> octets.length > 0)
                 .map(HexFormat.ofDelimiter(":")::formatHex)
                 .findFirst();
@@ -193,11 +181,11 @@ public final class HostInterfaces implements AutoCloseable {
 
     /** The neighbours that did not answer when the kernel last asked for them. */
     public Set<InetAddress> failedNeighbours() {
-        var request = new NetlinkRequest("list neighbours", RTM_GETNEIGH, 0).neighbour(UNSPEC, 0, 0, 0);
-        return socket.dump(request, NDMSG).stream()
+        var request = new NetlinkRequest("list neighbours", Neighbours.RTM_GETNEIGH, 0).neighbour(UNSPEC, 0, 0, 0);
+        return socket.dump(request, Neighbours.NDMSG).stream()
                 .filter(entry ->
                         (entry.byteAt(0) == INET || entry.byteAt(0) == INET6) && (entry.shortAt(8) & NUD_FAILED) != 0)
-                .flatMap(entry -> entry.bytes(NDA_DST).stream())
+                .flatMap(entry -> entry.bytes(Neighbours.NDA_DST).stream())
                 .map(Connections::address)
                 .collect(Collectors.toSet());
     }

@@ -20,17 +20,9 @@ import java.util.stream.Collectors;
 public final class Ipv6Requests {
     static final int ADDRESS_BITS = 128;
 
-    private static final int RTM_NEWADDR = 20;
-    private static final int RTM_DELADDR = 21;
-    private static final int RTM_GETADDR = 22;
-    private static final int RTM_GETROUTE = 26;
-    private static final int IFADDRMSG = 8;
-    private static final int RTMSG = 12;
-    private static final int IFA_ADDRESS = 1;
     private static final int IFA_FLAGS = 8;
     private static final int IFA_F_NODAD = 2;
     private static final int IFA_F_NOPREFIXROUTE = 0x200;
-    private static final int RTA_DST = 1;
     private static final int LOCAL_TABLE = 255;
     private static final int RTN_LOCAL = 2;
 
@@ -68,19 +60,19 @@ public final class Ipv6Requests {
     }
 
     private static NetlinkRequest address(int index, byte[] address, int prefixBits, int flags) {
-        return new NetlinkRequest("assign link " + index + " an IPv6 address", RTM_NEWADDR, NEW)
+        return new NetlinkRequest("assign link " + index + " an IPv6 address", Addresses.RTM_NEWADDR, NEW)
                 .address(prefixBits, index)
                 .family(INET6)
-                .attribute(IFA_ADDRESS, address)
+                .attribute(Addresses.IFA_ADDRESS, address)
                 .attribute(IFA_FLAGS, flags)
                 .tolerating(Errno.EEXIST);
     }
 
     static NetlinkRequest removeAddress(int index, byte[] address, int prefixBits) {
-        return new NetlinkRequest("remove an IPv6 address from link " + index, RTM_DELADDR, 0)
+        return new NetlinkRequest("remove an IPv6 address from link " + index, Addresses.RTM_DELADDR, 0)
                 .address(prefixBits, index)
                 .family(INET6)
-                .attribute(IFA_ADDRESS, address)
+                .attribute(Addresses.IFA_ADDRESS, address)
                 .tolerating(Errno.EADDRNOTAVAIL);
     }
 
@@ -101,7 +93,7 @@ public final class Ipv6Requests {
      * but adds its local route in the background, and drops its packets until then.
      */
     static void awaitAddresses(NetlinkSocket socket, IntPredicate links) {
-        var request = new NetlinkRequest("list local IPv6 routes", RTM_GETROUTE, 0)
+        var request = new NetlinkRequest("list local IPv6 routes", Routes.RTM_GETROUTE, 0)
                 .route(0, LOCAL_TABLE, 0, 0, RTN_LOCAL)
                 .family(INET6);
         var waiting =
@@ -112,18 +104,19 @@ public final class Ipv6Requests {
             if (waited > 0 && !Sleep.trySleep(Duration.ofMillis(1))) {
                 return;
             }
-            socket.dump(request, RTMSG)
-                    .forEach(route -> route.bytes(RTA_DST).map(ByteBuffer::wrap).ifPresent(waiting::remove));
+            socket.dump(request, Routes.RTMSG)
+                    .forEach(route ->
+                            route.bytes(Routes.RTA_DST).map(ByteBuffer::wrap).ifPresent(waiting::remove));
         }
     }
 
     private static List<byte[]> addresses(NetlinkSocket socket, Predicate<NetlinkReply> wanted) {
-        var request = new NetlinkRequest("list IPv6 addresses", RTM_GETADDR, 0)
+        var request = new NetlinkRequest("list IPv6 addresses", Addresses.RTM_GETADDR, 0)
                 .address(0, 0)
                 .family(INET6);
-        return socket.dump(request, IFADDRMSG).stream()
+        return socket.dump(request, Addresses.IFADDRMSG).stream()
                 .filter(reply -> reply.byteAt(0) == INET6 && wanted.test(reply))
-                .flatMap(reply -> reply.bytes(IFA_ADDRESS).stream())
+                .flatMap(reply -> reply.bytes(Addresses.IFA_ADDRESS).stream())
                 .toList();
     }
 

@@ -18,12 +18,12 @@ import java.util.function.Consumer;
 public final class Links {
     private static final int RTM_NEWLINK = 16;
     private static final int RTM_DELLINK = 17;
-    private static final int RTM_GETLINK = 18;
+    static final int RTM_GETLINK = 18;
     private static final int IFF_UP = 1;
-    private static final int IFINFOMSG = 16;
+    static final int IFINFOMSG = 16;
 
-    private static final int IFLA_ADDRESS = 1;
-    private static final int IFLA_IFNAME = 3;
+    static final int IFLA_ADDRESS = 1;
+    static final int IFLA_IFNAME = 3;
     private static final int IFLA_MTU = 4;
     private static final int IFLA_LINK = 5;
     private static final int IFLA_MASTER = 10;

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 final class Neighbours {
     private static final int RTM_NEWNEIGH = 28;
     private static final int RTM_DELNEIGH = 29;
-    private static final int RTM_GETNEIGH = 30;
-    private static final int NDMSG = 12;
-    private static final int NDA_DST = 1;
-    private static final int NDA_LLADDR = 2;
+    static final int RTM_GETNEIGH = 30;
+    static final int NDMSG = 12;
+    static final int NDA_DST = 1;
+    static final int NDA_LLADDR = 2;
     private static final int NDA_MASTER = 9;
     private static final int NTF_SELF = 2;
     private static final int NTF_MASTER = 4;
