@@ -62,7 +62,7 @@ final class SpooledLog implements AutoCloseable {
         this.out = new SpoolStream(spool, "out", safe.outSegment(), safe.outOffset());
         this.err = new SpoolStream(spool, "err", safe.errSegment(), safe.errOffset());
         this.log = new JsonLog(directory, recipe, safe);
-        this.lastStamp = nanosToInstant(safe.lastStampNanos());
+        this.lastStamp = Instant.ofEpochSecond(0, safe.lastStampNanos());
     }
 
     static Path spoolOf(Path directory) {
@@ -280,10 +280,6 @@ final class SpooledLog implements AutoCloseable {
 
     private static long instantToNanos(Instant instant) {
         return TimeUnit.SECONDS.toNanos(instant.getEpochSecond()) + instant.getNano();
-    }
-
-    private static Instant nanosToInstant(long nanos) {
-        return Instant.ofEpochSecond(0, nanos);
     }
 
     /** Up to where the log may be read. */

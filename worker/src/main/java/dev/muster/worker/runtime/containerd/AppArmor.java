@@ -1,9 +1,9 @@
 package dev.muster.worker.runtime.containerd;
 
 import dev.muster.host.Program;
+import dev.muster.host.ResourceText;
 import dev.muster.worker.kernel.KernelFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,9 +69,7 @@ final class AppArmor {
         // Newer kernels confine more kinds of actions. Without this line, all that the profile does not name is
         // forbidden.
         String abi = Files.exists(profiles.resolve("abi/3.0")) ? "abi <abi/3.0>,\n" : "";
-        try (InputStream profile = AppArmor.class.getResourceAsStream("apparmor.profile")) {
-            return (abi + new String(profile.readAllBytes(), StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
-        }
+        return (abi + ResourceText.of(AppArmor.class, "apparmor.profile")).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Loads the profile again if an administrator's tool, such as aa-remove-unknown, has removed it. */
