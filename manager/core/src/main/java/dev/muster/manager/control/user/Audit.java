@@ -16,7 +16,6 @@ import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,20 +32,8 @@ public final class Audit {
     /**
      * Records an action that changes nothing else: a login, a shell, a revealed value. Never call it for a refused
      * request: those are recorded, within limits, where they are refused.
-     *
-     * @param action one word, such as Login
-     * @param subjects the objects of the action
-     * @param result empty for success; must never contain secrets
+     * The action is one word, such as Login. The result is empty for success, and must never contain secrets.
      */
-    public void note(String action, List<AuditSubject> subjects, String result) {
-        transactions.note(AuditEntry.newBuilder()
-                .setAction(action)
-                .addAllSubjects(subjects)
-                .setResult(result)
-                .build());
-    }
-
-    /** Records a whole entry. */
     public void note(AuditEntry entry) {
         transactions.note(entry);
     }

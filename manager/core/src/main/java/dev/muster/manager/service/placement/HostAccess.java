@@ -18,10 +18,6 @@ public final class HostAccess {
         return DeviceRules.needsPermission(task.getContainer());
     }
 
-    public static boolean fits(TaskSpec task, Node node) {
-        return isAllowed(task, node) && missingDevices(task, node).isEmpty();
-    }
-
     /** The devices that the task shares with others, and that the node does not have. */
     public static List<DeviceRequest> missingDevices(TaskSpec task, Node node) {
         return DeviceRequests.unmet(

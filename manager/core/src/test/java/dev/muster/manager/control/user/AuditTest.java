@@ -109,7 +109,7 @@ class AuditTest {
     void filtersFindEntriesByTheNamesOfEarlierVersions() {
         CurrentActor.as(ChangeSetBuilder.MANAGERS, () -> {
             List.of("ApplyStack", "Deploy", "EndStorageOperation")
-                    .forEach(action -> fixture.control.audit().note(action, List.of(), ""));
+                    .forEach(action -> fixture.control.audit().note(entry(action)));
             return ANN;
         });
         assertThat(list("action", "deploy")).hasSize(2).isEqualTo(list("action", "ApplyStack"));
@@ -125,7 +125,7 @@ class AuditTest {
     @Test
     void otherThingsAreToldByWhoeverKnowsThem() {
         CurrentActor.as(ANN, () -> {
-            fixture.control.audit().note("Login", List.of(), "");
+            fixture.control.audit().note(entry("Login"));
             return ANN;
         });
         assertThat(all()).singleElement().satisfies(entry -> {
@@ -228,10 +228,14 @@ class AuditTest {
                 .note(AuditEntry.newBuilder()
                         .setCategory(AuditEntry.Category.FAILURE)
                         .build());
-        older.control.audit().note("Login", List.of(), "");
+        older.control.audit().note(entry("Login"));
 
         assertThat(older.state().audit().values())
                 .extracting(AuditEntry::getCategory)
                 .containsExactly(AuditEntry.Category.ACTION);
+    }
+
+    private static AuditEntry entry(String action) {
+        return AuditEntry.newBuilder().setAction(action).build();
     }
 }
