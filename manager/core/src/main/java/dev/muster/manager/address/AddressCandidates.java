@@ -2,7 +2,6 @@ package dev.muster.manager.address;
 
 import dev.muster.api.AddressReport;
 import dev.muster.api.AddressReport.Role;
-import dev.muster.api.Availability;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
@@ -12,6 +11,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.network.ProbeRing;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.FenceGaps;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
@@ -71,7 +71,7 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
         return state.nodes().values().stream()
                 .filter(node -> isReady(node) && !chosen.contains(node.getId()))
                 .filter(eligible())
-                .sorted(Comparator.comparing(AddressCandidates::isDrained))
+                .sorted(Comparator.comparing(NodeEligibility::isDrained))
                 .toList();
     }
 
@@ -175,9 +175,5 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
 
     static boolean isDown(Node node) {
         return node.getStatus().getState() == NodeState.NODE_DOWN;
-    }
-
-    static boolean isDrained(Node node) {
-        return node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN;
     }
 }

@@ -9,6 +9,7 @@ import dev.muster.api.FloatingAddressOrBuilder;
 import dev.muster.api.Node;
 import dev.muster.api.Timestamps;
 import dev.muster.api.check.AddressSyntax;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,7 +214,7 @@ public final class AddressPlan {
     }
 
     private boolean shouldYield(Node node) {
-        return AddressCandidates.isDrained(node)
+        return NodeEligibility.isDrained(node)
                 || !eligible.test(node)
                 || known.report(node).getLeaving()
                 || (AddressCandidates.isFirewalled(node)

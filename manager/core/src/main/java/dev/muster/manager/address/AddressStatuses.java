@@ -5,6 +5,7 @@ import dev.muster.api.AddressStatus;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.Node;
 import dev.muster.api.text.ShownText;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
@@ -131,7 +132,7 @@ public final class AddressStatuses {
         if (!candidates.eligible().test(node)) {
             return "leaving";
         }
-        return AddressCandidates.isDrained(node) ? "drained" : "";
+        return NodeEligibility.isDrained(node) ? "drained" : "";
     }
 
     /** A node's text, as one line of limited length. */

@@ -149,4 +149,11 @@ public final class FeatureLevels {
     private static Stream<StoredObject> objects(ChangeSet changeSet) {
         return changeSet.getChangesList().stream().map(Change::getObject);
     }
+
+    /** Whether the node exists and runs a version that has this level. */
+    public static boolean nodeKnows(ClusterState state, String nodeId, int featureLevel) {
+        return state.node(nodeId)
+                .filter(node -> node.getDescription().getFeatureLevel() >= featureLevel)
+                .isPresent();
+    }
 }

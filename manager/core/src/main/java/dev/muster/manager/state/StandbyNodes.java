@@ -21,9 +21,7 @@ public final class StandbyNodes {
     }
 
     private static boolean canCheck(ClusterState state, String nodeId) {
-        return state.node(nodeId)
-                .filter(node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_3_0)
-                .isPresent();
+        return FeatureLevels.nodeKnows(state, nodeId, FeatureLevel.V0_3_0);
     }
 
     /** A clause: why the node is not known to be able to start the task. It must not hold back a failover, which tries again. */

@@ -9,7 +9,6 @@ import dev.muster.api.GetClusterResponse;
 import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
-import dev.muster.api.Reachability;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.HealthCalls;
@@ -18,6 +17,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
+import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.text.Words;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -59,8 +59,7 @@ record ClusterActions(Calls calls) {
                 "");
         String address =
                 calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                        .filter(node ->
-                                node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
+                        .filter(NodeHealth::answers)
                         .map(Node::getManagerStatus)
                         .filter(manager -> !manager.getAddress().isEmpty())
                         .map(manager -> manager.getAddress())

@@ -230,7 +230,7 @@ final class ProposalQueue implements AutoCloseable {
             @Override
             public void applied(List<Verdict> verdicts) {
                 for (int i = 0; i < batch.size(); i++) {
-                    batch.get(i).complete(toResult(verdicts.get(i)));
+                    batch.get(i).complete(verdicts.get(i).result());
                 }
                 entryCompleted();
             }
@@ -251,13 +251,6 @@ final class ProposalQueue implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-    }
-
-    private static ProposalResult toResult(Verdict verdict) {
-        return switch (verdict) {
-            case Verdict.Accepted accepted -> new ProposalResult.Accepted(accepted.version());
-            case Verdict.Rejected rejected -> new ProposalResult.Rejected(rejected.reasons());
-        };
     }
 
     private static ProposalResult refused() {

@@ -15,6 +15,7 @@ import dev.muster.manager.control.container.NodeAnswer;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,9 +50,7 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
 
     /** An earlier node neither describes Docker's containers nor takes orders for them. */
     static boolean isCurrent(ClusterState state, MigrationHost host) {
-        return state.node(host.getNodeId())
-                .filter(node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_3_0)
-                .isPresent();
+        return FeatureLevels.nodeKnows(state, host.getNodeId(), FeatureLevel.V0_3_0);
     }
 
     void order(ContainerOrder.Action action, List<MigratedService> services) {

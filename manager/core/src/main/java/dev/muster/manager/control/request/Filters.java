@@ -95,13 +95,15 @@ public final class Filters {
 
     /** Whether all KEY and KEY=VALUE filters match. */
     public boolean labels(String key, Map<String, String> labels) {
-        return !has(key)
-                || values(key).stream().allMatch(wanted -> {
-                    var equals = wanted.indexOf('=');
-                    return equals < 0
-                            ? labels.containsKey(wanted)
-                            : wanted.substring(equals + 1).equals(labels.get(wanted.substring(0, equals)));
-                });
+        return !has(key) || values(key).stream().allMatch(wanted -> hasLabel(labels, wanted));
+    }
+
+    /** Whether the labels have this {@code KEY} or {@code KEY=VALUE}. */
+    public static boolean hasLabel(Map<String, String> labels, String wanted) {
+        int equals = wanted.indexOf('=');
+        return equals < 0
+                ? labels.containsKey(wanted)
+                : wanted.substring(equals + 1).equals(labels.get(wanted.substring(0, equals)));
     }
 
     /** Whether one of the filter's values equals the actual word. All values must be allowed words. */

@@ -5,7 +5,6 @@ import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.image.ImageReference;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.HomeVolumes;
@@ -78,7 +77,7 @@ final class MigrationGuards {
             group.getServicesList().stream()
                     .filter(service -> group.getStep() == Migration.Step.RETURNED
                             && (Names.of(service.getSpec()).equals(Names.of(spec))
-                                    || program(service.getSpec()).equals(program(spec))))
+                                    || NewSharers.imageName(service.getSpec()).equals(NewSharers.imageName(spec))))
                     .flatMap(service -> SwarmMounts.unprotected(group, service).stream())
                     .filter(sources::contains)
                     .findFirst()
@@ -89,9 +88,5 @@ final class MigrationGuards {
                                         + "`. If you have removed it there, run `muster migrate finish` first");
                     });
         }
-    }
-
-    private static String program(ServiceSpec spec) {
-        return ImageReference.nameOf(spec.getTask().getContainer().getImage());
     }
 }

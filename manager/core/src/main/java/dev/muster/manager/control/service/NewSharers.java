@@ -158,7 +158,7 @@ public final class NewSharers {
                 Service.newBuilder().setId(Names.of(spec)).setSpec(spec).build());
     }
 
-    private static String imageName(ServiceSpec spec) {
+    static String imageName(ServiceSpec spec) {
         return ImageReference.nameOf(spec.getTask().getContainer().getImage());
     }
 }

@@ -245,7 +245,7 @@ public final class NodeHealth {
         return state.managers().values().stream().filter(NodeHealth::answers).count();
     }
 
-    private static boolean answers(Node manager) {
+    public static boolean answers(Node manager) {
         return manager.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
     }
 

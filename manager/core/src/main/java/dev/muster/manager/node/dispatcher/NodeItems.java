@@ -23,6 +23,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiAssignments;
@@ -157,13 +158,7 @@ final class NodeItems {
     /** An older agent would ask a registry for a shared image. */
     private static boolean canPull(ClusterState state, String nodeId, ServiceRevision revision) {
         return SharedImages.usedBy(state, revision.getTask().getContainer()).isEmpty()
-                || knows(state, nodeId, FeatureLevel.V0_1_0);
-    }
-
-    private static boolean knows(ClusterState state, String nodeId, int featureLevel) {
-        return state.node(nodeId)
-                .filter(node -> node.getDescription().getFeatureLevel() >= featureLevel)
-                .isPresent();
+                || FeatureLevels.nodeKnows(state, nodeId, FeatureLevel.V0_1_0);
     }
 
     /** The revision whose image the node may pull while the update is busy with other slots. */
@@ -199,7 +194,7 @@ final class NodeItems {
     /** An older agent knows the id of an image only as a label. */
     private static ServiceRevision forNode(ClusterState state, Task task, ServiceRevision revision) {
         return revision.getTask().getContainer().getImageId().isEmpty()
-                        || knows(state, task.getNodeId(), FeatureLevel.V0_2_0)
+                        || FeatureLevels.nodeKnows(state, task.getNodeId(), FeatureLevel.V0_2_0)
                 ? revision
                 : revision.toBuilder()
                         .setTask(ImageBuilds.withIdInLabel(revision.getTask()))

@@ -148,7 +148,7 @@ public final class HostReach {
                         "is in the macvlan network " + spec.getAnnotations().getName());
     }
 
-    private static Stream<Mount> volumes(TaskSpec task) {
+    public static Stream<Mount> volumes(TaskSpec task) {
         return task.getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME
                         && !mount.getSource().isEmpty());

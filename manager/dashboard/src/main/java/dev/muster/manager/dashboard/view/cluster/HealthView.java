@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard.view.cluster;
 import dev.muster.api.Cluster;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Node;
-import dev.muster.api.Reachability;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
 import dev.muster.manager.dashboard.view.Freshness;
@@ -63,7 +62,7 @@ public record HealthView(
     public static HealthView of(PageModel model, Freshness freshness) {
         ClusterState state = model.state();
         List<Manager> managers = state.managers().values().stream()
-                .sorted(Comparator.comparing((Node node) -> answers(node))
+                .sorted(Comparator.comparing((Node node) -> NodeHealth.answers(node))
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
                         .thenComparing(Nodes::name))
                 .map(node -> manager(model, node, freshness))
@@ -94,10 +93,6 @@ public record HealthView(
                 DurationText.exact(ClusterSettings.certificateLifetime(cluster.getSpec())));
     }
 
-    private static boolean answers(Node node) {
-        return node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
-    }
-
     private static Manager manager(PageModel model, Node node, Freshness freshness) {
         // Without a majority, nobody can store that a manager has stopped answering.
         boolean answers = freshness.readOnly()
@@ -106,7 +101,7 @@ public record HealthView(
                                 .contact()
                                 .silent()
                                 .contains(node.getManagerStatus().getRaftMemberId())
-                : answers(node);
+                : NodeHealth.answers(node);
         String status = freshness.readOnly()
                 ? "responds, without a leader"
                 : node.getManagerStatus().getLeader() ? "leader" : "follower";

@@ -6,6 +6,7 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.api.text.LetterCase;
+import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Page;
@@ -125,7 +126,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             return like.test(health)
                     && (stack.isEmpty() || Stacks.of(annotations).equals(stack))
                     && (query.text("node").isEmpty() || there.contains(health.id()))
-                    && (label.isEmpty() || hasLabel(annotations.getLabelsMap(), label))
+                    && (label.isEmpty() || Filters.hasLabel(annotations.getLabelsMap(), label))
                     && (text.isEmpty() || searchText(health, service).contains(text));
         };
     }
@@ -137,13 +138,6 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 Stacks.of(service.getSpec().getAnnotations()),
                 Images.name(service.getSpec().getTask().getContainer().getImage()),
                 health.reason()));
-    }
-
-    private static boolean hasLabel(Map<String, String> labels, String wanted) {
-        int equals = wanted.indexOf('=');
-        return equals < 0
-                ? labels.containsKey(wanted)
-                : wanted.substring(equals + 1).equals(labels.get(wanted.substring(0, equals)));
     }
 
     /** Services with tasks on a node, by its name or id. */

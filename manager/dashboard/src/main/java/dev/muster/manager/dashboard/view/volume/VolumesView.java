@@ -6,7 +6,6 @@ import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.Volume;
 import dev.muster.api.service.TaskStates;
@@ -20,6 +19,7 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.StorageHealth;
+import dev.muster.manager.service.placement.HostReach;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -117,7 +117,7 @@ public record VolumesView(
         var uses = new TreeMap<String, Use>();
         for (Service service : state.services().values()) {
             if (service.getPendingDelete()
-                    || mounts(service.getSpec().getTask()).isEmpty()) {
+                    || HostReach.volumes(service.getSpec().getTask()).findAny().isEmpty()) {
                 continue;
             }
             Map<String, Set<String>> nodes = new TreeMap<>();
@@ -126,7 +126,7 @@ public record VolumesView(
                     .filter(TaskStates::active)
                     .toList()) {
                 var revision = state.revision(task);
-                for (Mount mount : mounts(revision.getTask())) {
+                for (Mount mount : HostReach.volumes(revision.getTask()).toList()) {
                     expanded.add(mount.getSource());
                     String name = HomeVolumes.name(revision, mount.getSource(), task.getSlot())
                             .or(() -> state.node(task.getNodeId())
@@ -139,7 +139,7 @@ public record VolumesView(
                     }
                 }
             }
-            mounts(service.getSpec().getTask()).stream()
+            HostReach.volumes(service.getSpec().getTask())
                     .map(Mount::getSource)
                     .filter(source -> !expanded.contains(source))
                     .forEach(source -> nodes.putIfAbsent(source, Set.of()));
@@ -159,13 +159,6 @@ public record VolumesView(
             }
         }
         return uses;
-    }
-
-    private static List<Mount> mounts(TaskSpec task) {
-        return task.getContainer().getMountsList().stream()
-                .filter(mount -> mount.getType() == Mount.Type.VOLUME
-                        && !mount.getSource().isEmpty())
-                .toList();
     }
 
     static Row row(PageModel model, String name, Use use) {
@@ -222,7 +215,7 @@ public record VolumesView(
     /** The driver as a service specifies it: {@code local}, or the external source that the local driver mounts. */
     private static String driver(String name, Collection<Service> services) {
         return services.stream()
-                .flatMap(service -> mounts(service.getSpec().getTask()).stream())
+                .flatMap(service -> HostReach.volumes(service.getSpec().getTask()))
                 .filter(mount -> mount.getSource().equals(name))
                 .map(mount -> mount.getVolume().getDriver())
                 .map(driver -> (driver.getName().isEmpty() ? "local" : driver.getName())
