@@ -33,6 +33,8 @@ public record SocketHttp(SocketAddress address, Duration timeout, int maxBytes) 
     public record Response(int status, String body) {}
 
     /**
+     * Sends one request on a new connection.
+     *
      * @param headers whole lines, such as {@code Accept: text/plain}
      * @throws SocketTimeoutException after the timeout
      * @throws EOFException if the server sends no response

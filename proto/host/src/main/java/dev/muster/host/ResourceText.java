@@ -10,7 +10,7 @@ import java.util.Objects;
 public final class ResourceText {
     private ResourceText() {}
 
-    /** @param name of a file in the package of that class */
+    /** Reads a file in the package of that class. */
     public static String of(Class<?> owner, String name) {
         try (var in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), UTF_8);

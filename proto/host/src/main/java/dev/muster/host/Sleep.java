@@ -7,7 +7,7 @@ import java.util.concurrent.CancellationException;
 public final class Sleep {
     private Sleep() {}
 
-    /** @throws CancellationException if the thread is interrupted, which it stays */
+    /** Throws a {@link CancellationException} if the thread is interrupted, which it stays. */
     public static void sleep(Duration time) {
         if (!trySleep(time)) {
             throw new CancellationException("the wait was interrupted");

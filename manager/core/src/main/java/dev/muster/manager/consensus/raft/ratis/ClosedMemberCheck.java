@@ -46,14 +46,8 @@ public final class ClosedMemberCheck {
      * the wait, and is kept for the caller. Any thread.
      */
     public void awaitClosed() {
-        boolean interrupted = false;
         for (int polls = 0; polls < 500 && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING; polls++) {
-            if (!Sleep.trySleep(Duration.ofMillis(20))) {
-                interrupted |= Thread.interrupted();
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+            Sleep.despiteInterrupt(Duration.ofMillis(20));
         }
     }
 }
