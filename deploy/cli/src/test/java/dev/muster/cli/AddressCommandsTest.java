@@ -4,8 +4,6 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AddressSpec;
-import dev.muster.api.CreateAddressResponse;
-import dev.muster.api.ListAddressesResponse;
 import dev.muster.api.call.AddressCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -21,8 +19,8 @@ class AddressCommandsTest {
 
     @Test
     void createSaysWhoHoldsItAndWhoCannot() {
-        daemon.on(AddressCalls.create(), message("spec { name: 'web' }", CreateAddressResponse.class));
-        daemon.on(AddressCalls.list(), message(WEB, ListAddressesResponse.class));
+        daemon.on(AddressCalls.create(), "spec { name: 'web' }");
+        daemon.on(AddressCalls.list(), WEB);
 
         var run = daemon.run("address create web 192.0.2.100 --constraint node.role==manager --hook /h");
 
@@ -37,7 +35,7 @@ class AddressCommandsTest {
 
     @Test
     void listsTheHolderAndTheStandbys() {
-        daemon.on(AddressCalls.list(), message(WEB, ListAddressesResponse.class));
+        daemon.on(AddressCalls.list(), WEB);
         assertThat(daemon.run("address ls").out())
                 .isEqualToNormalizingWhitespace(
                         "NAME ADDRESSES HOLDER STANDBY web 192.0.2.100, 2001:db8::100 node-2 node-1, node-3 (failing)");
@@ -45,10 +43,8 @@ class AddressCommandsTest {
 
     @Test
     void createFailsIfVrrpIsBlocked() {
-        daemon.on(AddressCalls.create(), message("spec { name: 'web' }", CreateAddressResponse.class));
-        daemon.on(
-                AddressCalls.list(),
-                message(WEB.replace("works:", "vrrp_blocked: true works:"), ListAddressesResponse.class));
+        daemon.on(AddressCalls.create(), "spec { name: 'web' }");
+        daemon.on(AddressCalls.list(), WEB.replace("works:", "vrrp_blocked: true works:"));
 
         var run = daemon.run("address create web 192.0.2.100");
 

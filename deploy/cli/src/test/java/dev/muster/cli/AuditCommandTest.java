@@ -1,9 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ListAuditResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -14,7 +12,7 @@ class AuditCommandTest {
 
     @Test
     void tellsWhoHasDoneWhat() {
-        daemon.on(ControlCalls.listAudit(), message("""
+        daemon.on(ControlCalls.listAudit(), """
             entries {
               meta { created_at { seconds: 1772366400 } }
               actor { name: "ann" address: "10.0.0.7" }
@@ -23,7 +21,7 @@ class AuditCommandTest {
               subjects { kind: KIND_NODE id: "nid" }
             }
             entries { meta { created_at { seconds: 1772366400 } } actor { name: "root" } action: "Shell" result: "exit 3" }
-            """, ListAuditResponse.class));
+            """);
 
         assertThat(daemon.run("audit --format {{.User}}|{{.From}}|{{.Action}}|{{.Object}}|{{.Result}}")
                         .out()
@@ -34,7 +32,7 @@ class AuditCommandTest {
 
     @Test
     void asksOnlyForWhatIsWanted() {
-        daemon.on(ControlCalls.listAudit(), ListAuditResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listAudit(), "");
         daemon.run("audit --last 7 --since 2026-03-01T00:00:00Z -f actor=ann");
         var sent = daemon.sent(ControlCalls.listAudit());
         assertThat(sent.getLimit()).isEqualTo(7);

@@ -3,9 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.SetBackupTargetRequest;
-import dev.muster.api.SetBackupTargetResponse;
 import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -18,13 +16,13 @@ class BackupTargetTest {
 
     @Test
     void readsThePasswordsAsItPrintedThem() {
-        daemon.on(StorageCalls.setBackupTarget(), message(PASSWORDS, SetBackupTargetResponse.class));
+        daemon.on(StorageCalls.setBackupTarget(), PASSWORDS);
         var first = daemon.run("backup target /mnt/b");
         assertThat(first.out()).contains("Volumes password: v1\nState password:   s1\n");
         assertThat(first.err()).contains("same shared directory");
 
         try (var second = FakeDaemon.start()) {
-            second.on(StorageCalls.setBackupTarget(), SetBackupTargetResponse.getDefaultInstance());
+            second.on(StorageCalls.setBackupTarget(), "");
             assertThat(second.run("backup target /mnt/b --password-stdin", first.out())
                             .out())
                     .isEqualTo("Backups go to /mnt/b.\n");
@@ -35,7 +33,7 @@ class BackupTargetTest {
 
     @Test
     void readsTwoBareLines() {
-        daemon.on(StorageCalls.setBackupTarget(), SetBackupTargetResponse.getDefaultInstance());
+        daemon.on(StorageCalls.setBackupTarget(), "");
         assertThat(daemon.run("backup target /b --password-stdin", "v1\n").err())
                 .contains("must have two lines");
         daemon.run("backup target /b --password-stdin", "\uFEFFv1\r\ns1\r\n\r\n");
@@ -45,10 +43,10 @@ class BackupTargetTest {
 
     @Test
     void showsTheLastSuccessesAndFailures() {
-        daemon.on(StorageCalls.getBackupTarget(), message("""
+        daemon.on(StorageCalls.getBackupTarget(), """
             target { address: '/b' state_sent_at { seconds: 1772362800 }
               prune_failure { at { seconds: 1772362800 } node: 'n1' message: 'full' } }
-            """, GetBackupTargetResponse.class));
+            """);
         assertThat(daemon.run("backup target").out()).isEqualTo("""
             Address:     /b
             State sent:  About an hour ago

@@ -1,11 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.CreateClientResponse;
-import dev.muster.api.ListClientsResponse;
-import dev.muster.api.RemoveClientResponse;
 import dev.muster.api.call.ControlCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,11 +26,11 @@ class ClientCommandsTest {
 
     @Test
     void createWritesWhatDockersClientsNeed() throws Exception {
-        daemon.on(ControlCalls.createClient(), message("""
+        daemon.on(ControlCalls.createClient(), """
             client { name: "ann" role: "operator" expires_at { seconds: 1803895200 } }
             certificate_pem: "CERT"
             root_ca_pem: "ROOT"
-            """, CreateClientResponse.class));
+            """);
 
         assertThat(daemon.run("client create --role operator --cert-expiry 48h --out " + directory + "/keys/ann ann")
                         .out())
@@ -57,7 +53,7 @@ class ClientCommandsTest {
 
     @Test
     void quietlyItPrintsWhereTheFilesAre() {
-        daemon.on(ControlCalls.createClient(), CreateClientResponse.getDefaultInstance());
+        daemon.on(ControlCalls.createClient(), "");
 
         assertThat(daemon.run("client create --quiet --out " + directory + " ann"))
                 .isEqualTo(new Run(0, directory + "\n", ""));
@@ -86,10 +82,10 @@ class ClientCommandsTest {
 
     @Test
     void listShowsWhenCertificatesEnd() {
-        daemon.on(ControlCalls.listClients(), message("""
+        daemon.on(ControlCalls.listClients(), """
             clients { name: "bob" role: "viewer" created_at { seconds: 1772359200 } expires_at { seconds: 1772362800 } }
             clients { name: "ann" role: "admin" created_at { seconds: 1772359200 } expires_at { seconds: 1803895200 } }
-            """, ListClientsResponse.class));
+            """);
 
         assertThat(daemon.run("client ls").out().lines())
                 .containsExactly(
@@ -101,7 +97,7 @@ class ClientCommandsTest {
 
     @Test
     void removePrintsTheNames() {
-        daemon.on(ControlCalls.removeClient(), RemoveClientResponse.getDefaultInstance());
+        daemon.on(ControlCalls.removeClient(), "");
 
         assertThat(daemon.run("client rm ann bob")).isEqualTo(new Run(0, "ann\nbob\n", ""));
     }

@@ -1,12 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetNodeResponse;
-import dev.muster.api.ListStorageResponse;
-import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.StorageResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import dev.muster.api.call.StorageCalls;
@@ -39,17 +34,15 @@ class DataQuestionsTest {
                         NodeCalls.restore())
                 .forEach(call -> daemon.refuse(call, 400, "invalid_argument", "reached"));
         daemon.raw("/volumes/db", _ -> FakeDaemon.refusal(400, "invalid_argument", "reached"))
-                .on(
-                        StorageCalls.previewStorage(),
-                        message("operations { type: RESTORE } warnings: 'db loses 3 hours'", StorageResponse.class))
-                .on(ControlCalls.getNode(), message("node { id: 'n2' }", GetNodeResponse.class))
-                .on(StorageCalls.listStorage(), message("""
+                .on(StorageCalls.previewStorage(), "operations { type: RESTORE } warnings: 'db loses 3 hours'")
+                .on(ControlCalls.getNode(), "node { id: 'n2' }")
+                .on(StorageCalls.listStorage(), """
                     volumes { name: 'db' home: 'n1' policy { schedule: '@daily' } } volumes { name: 'moved' home: 'n2' }
-                    leaving { removal: 'tasks start with empty volumes' }""", ListStorageResponse.class));
+                    leaving { removal: 'tasks start with empty volumes' }""");
     }
 
     private void self(String text) {
-        daemon.on(NodeCalls.nodeInfo(), message(text, NodeInfoResponse.class));
+        daemon.on(NodeCalls.nodeInfo(), text);
     }
 
     @ParameterizedTest
@@ -96,14 +89,14 @@ class DataQuestionsTest {
     })
     void nobodyIsAskedIfNothingIsLost(String command) {
         self(MANAGER + "managers: 1");
-        daemon.on(StorageCalls.previewStorage(), message("operations { type: ADOPT }", StorageResponse.class));
+        daemon.on(StorageCalls.previewStorage(), "operations { type: ADOPT }");
 
         assertThat(daemon.onTerminal(command, "").out()).isEmpty();
     }
 
     @Test
     void aRestoreWhosePreviewFindsNothingIsNotSent() {
-        daemon.on(StorageCalls.previewStorage(), message("refusals: 'try again'", StorageResponse.class));
+        daemon.on(StorageCalls.previewStorage(), "refusals: 'try again'");
 
         assertThat(daemon.onTerminal("volume restore --missing", "y").err())
                 .contains("try again")
@@ -113,10 +106,8 @@ class DataQuestionsTest {
     @Test
     void onlyNewWarningsFollowTheAnswer() {
         var answer = "operations { type: RESTORE } warnings: 'db loses writes (%d seconds)' ";
-        daemon.on(StorageCalls.previewStorage(), message(answer.formatted(3), StorageResponse.class))
-                .on(
-                        StorageCalls.restoreVolume(),
-                        message(answer.formatted(9) + "warnings: 'news'", StorageResponse.class));
+        daemon.on(StorageCalls.previewStorage(), answer.formatted(3))
+                .on(StorageCalls.restoreVolume(), answer.formatted(9) + "warnings: 'news'");
 
         assertThat(daemon.onTerminal("volume restore -d db", "y").err()).isEqualTo("news\n");
     }

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.muster.cli.console.Console.Terminal;
@@ -111,13 +112,20 @@ public final class FakeDaemon implements AutoCloseable {
         return answer(call, _ -> response);
     }
 
+    /** Answers with the message that this text gives, in protobuf's text format. */
+    public <R extends Message> FakeDaemon on(Call<?, R> call, String text) {
+        try {
+            var type = call.responses().parseFrom(ByteString.EMPTY).getClass();
+            Message response = Messages.message(text, type);
+            return raw(call, _ -> ok(response));
+        } catch (InvalidProtocolBufferException failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
     /** Answers a call with what this makes of its request. */
     public <Q extends MessageLite, R extends MessageLite> FakeDaemon answer(Call<Q, R> call, Function<Q, R> answer) {
-        return raw(
-                call,
-                request -> ok(
-                        "application/proto",
-                        answer.apply(request.read(call.requests())).toByteArray()));
+        return raw(call, request -> ok(answer.apply(request.read(call.requests()))));
     }
 
     /** Answers with these bytes, and keeps the connection open until the client sends more or goes. */
@@ -150,6 +158,10 @@ public final class FakeDaemon implements AutoCloseable {
         out.write(flags);
         out.writeBytes(ByteBuffer.allocate(4).putInt(payload.length).array());
         out.writeBytes(payload);
+    }
+
+    public static byte[] ok(MessageLite message) {
+        return ok("application/proto", message.toByteArray());
     }
 
     public static byte[] ok(String contentType, byte[] body) {

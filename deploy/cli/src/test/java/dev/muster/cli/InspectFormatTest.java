@@ -2,7 +2,6 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetNodeResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.console.Console.Terminal;
 import java.util.List;
@@ -25,7 +24,7 @@ class InspectFormatTest {
              "TaskTemplate":{"ContainerSpec":{"Mounts":[{"Target":"/d"}]}}}}""";
         daemon.json("/services/x", service);
         daemon.json("/services/x?insertDefaults=true", service);
-        daemon.on(ControlCalls.getNode(), Messages.message("node { id: \"x\" }", GetNodeResponse.class));
+        daemon.on(ControlCalls.getNode(), "node { id: \"x\" }");
         daemon.json("/nodes/x", "{\"ID\":\"x\"}");
         daemon.json("/containers/x/json", """
             {"Id":"x","State":{},"NetworkSettings":{"Networks":{"n":{}}}}""");

@@ -1,21 +1,8 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import dev.muster.api.GetBackupStatusResponse;
-import dev.muster.api.GetBackupTargetResponse;
-import dev.muster.api.ListAuditResponse;
-import dev.muster.api.ListClientsResponse;
-import dev.muster.api.ListRegistryLoginsResponse;
-import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.ListStorageResponse;
-import dev.muster.api.ListUsersResponse;
-import dev.muster.api.MigrationsResponse;
-import dev.muster.api.NodeContents;
-import dev.muster.api.ServiceHistoryResponse;
-import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ImageCalls;
 import dev.muster.api.call.MigrationCalls;
@@ -64,38 +51,29 @@ class ListsAsJsonTest {
     @BeforeEach
     void answers() {
         SampleCluster.answer(daemon);
-        on(ControlCalls.nodeContents(), "items { name: 'c' bytes: 1234 } items { name: 'd' }", NodeContents.class);
-        on(ControlCalls.listAudit(), "entries { meta { created_at @ } }", ListAuditResponse.class);
-        on(ControlCalls.listUsers(), "users { meta { created_at @ } last_login @ }", ListUsersResponse.class);
-        on(ControlCalls.listClients(), "clients { created_at @ expires_at @ }", ListClientsResponse.class);
-        on(
-                ControlCalls.listRegistryLogins(),
-                "logins { status { succeeded_at @ checked_at @ error: 'e' } }",
-                ListRegistryLoginsResponse.class);
+        on(ControlCalls.nodeContents(), "items { name: 'c' bytes: 1234 } items { name: 'd' }");
+        on(ControlCalls.listAudit(), "entries { meta { created_at @ } }");
+        on(ControlCalls.listUsers(), "users { meta { created_at @ } last_login @ }");
+        on(ControlCalls.listClients(), "clients { created_at @ expires_at @ }");
+        on(ControlCalls.listRegistryLogins(), "logins { status { succeeded_at @ checked_at @ error: 'e' } }");
         on(
                 ControlCalls.serviceHistory(),
-                "versions { revision: 2 current: true created_at @ } versions { revision: 1 }",
-                ServiceHistoryResponse.class);
-        on(ReleaseCalls.stackHistory(), "deploys { number: 1 meta { created_at @ } }", StackHistoryResponse.class);
-        on(MigrationCalls.list(), "migrations { id: 'g' since @ waiting: 'for a task' }", MigrationsResponse.class);
+                "versions { revision: 2 current: true created_at @ } versions { revision: 1 }");
+        on(ReleaseCalls.stackHistory(), "deploys { number: 1 meta { created_at @ } }");
+        on(MigrationCalls.list(), "migrations { id: 'g' since @ waiting: 'for a task' }");
         on(
                 ImageCalls.listSharedImages(),
-                "entries { image { id: 'sha256:a' meta { created_at @ } holders: 'n1' blobs { size: 9 } } }",
-                ListSharedImagesResponse.class);
-        on(StorageCalls.getBackupTarget(), "target { address: '/b' state_sent_at @ }", GetBackupTargetResponse.class);
-        on(
-                StorageCalls.getBackupStatus(),
-                "state { other_node: 'b' other_node_at @ outside_at @ }",
-                GetBackupStatusResponse.class);
+                "entries { image { id: 'sha256:a' meta { created_at @ } holders: 'n1' blobs { size: 9 } } }");
+        on(StorageCalls.getBackupTarget(), "target { address: '/b' state_sent_at @ }");
+        on(StorageCalls.getBackupStatus(), "state { other_node: 'b' other_node_at @ outside_at @ }");
         on(
                 StorageCalls.listStorage(),
                 "volumes { id: 'v' backups { at @ bytes: 1234 } standby { at @ } }"
-                        + " operations { id: 'o' step_at @ volumes { id: 'v' } }",
-                ListStorageResponse.class);
+                        + " operations { id: 'o' step_at @ volumes { id: 'v' } }");
     }
 
-    private <R extends Message> void on(Call<?, R> call, String text, Class<R> type) {
-        daemon.on(call, message(text.replace("@", AT), type));
+    private <R extends Message> void on(Call<?, R> call, String text) {
+        daemon.on(call, text.replace("@", AT));
     }
 
     static Stream<String> lists() {
@@ -180,7 +158,7 @@ class ListsAsJsonTest {
                 .isEqualTo("Address:     /b\nState sent:  10 minutes ago\nPruned:      never\nChecked:     never\n");
         assertThat(daemon.run("backup target --rm --format json"))
                 .isEqualTo(new Run(1, "", "--format is only for showing the target\n"));
-        on(StorageCalls.getBackupTarget(), "", GetBackupTargetResponse.class);
+        on(StorageCalls.getBackupTarget(), "");
         assertThat(daemon.run("backup target --format json").out()).isEmpty();
     }
 }

@@ -4,11 +4,8 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.FindLayersResponse;
 import dev.muster.api.FinishMigrationRequest;
-import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.MigrationsResponse;
-import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.ReturnMigrationRequest;
 import dev.muster.api.RunMigrationRequest;
 import dev.muster.api.SetRegistryLoginRequest;
@@ -25,7 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +32,7 @@ class MigrateCommandsTest {
     private static final String CACHE =
             "groups {name: 'cache' services {annotations {name: 'redis'}} blockers: 'redis uses\\nrexray'}";
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
@@ -43,7 +41,7 @@ class MigrateCommandsTest {
     /** The answers for one group that has moved as soon as it is asked to. */
     static void answer(FakeDaemon daemon) {
         var moved = migrations("migrations {id: 'docs' step: MOVED services {spec {annotations {name: 'docs_web'}}}}");
-        daemon.on(NodeCalls.planMigration(), message("has_cluster: true " + DOCS, PlanMigrationResponse.class))
+        daemon.on(NodeCalls.planMigration(), "has_cluster: true " + DOCS)
                 .on(NodeCalls.runMigration(), moved)
                 .on(MigrationCalls.list(), moved)
                 .on(MigrationCalls.back(), moved)
@@ -53,12 +51,7 @@ class MigrateCommandsTest {
     @BeforeEach
     void start() {
         answer(daemon);
-        daemon.on(ControlCalls.listRegistryLogins(), ListRegistryLoginsResponse.getDefaultInstance());
-    }
-
-    @AfterEach
-    void stop() {
-        daemon.close();
+        daemon.on(ControlCalls.listRegistryLogins(), "");
     }
 
     private static MigrationsResponse migrations(String text) {
@@ -66,7 +59,7 @@ class MigrateCommandsTest {
     }
 
     private void plan(String text) {
-        daemon.on(NodeCalls.planMigration(), message(text, PlanMigrationResponse.class));
+        daemon.on(NodeCalls.planMigration(), text);
     }
 
     /** The states of the group docs, one for each poll. An empty one stands for an election. */
@@ -76,9 +69,7 @@ class MigrateCommandsTest {
             String state = left.remove();
             return state.isEmpty()
                     ? FakeDaemon.refusal(503, "unavailable", "no leader")
-                    : FakeDaemon.ok(
-                            "application/proto",
-                            migrations("migrations {id: 'docs' " + state + "}").toByteArray());
+                    : FakeDaemon.ok(migrations("migrations {id: 'docs' " + state + "}"));
         });
     }
 
@@ -242,7 +233,7 @@ class MigrateCommandsTest {
                 esac
                 """);
         assertThat(docker.toFile().setExecutable(true)).isTrue();
-        daemon.on(ImageCalls.findLayers(), FindLayersResponse.getDefaultInstance());
+        daemon.on(ImageCalls.findLayers(), "");
 
         plan("has_cluster: true groups {name: 'docs' images {name: 'moved:1@sha256:" + "0".repeat(64) + "'}}");
         assertThat(runAtHome("migrate run -y", "").err())

@@ -1,11 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetNodeProgressResponse;
-import dev.muster.api.GetNodeResponse;
-import dev.muster.api.UpdateNodeResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -16,15 +12,11 @@ class NodeWaitTest {
 
     @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start()
-            .on(ControlCalls.getNode(), GetNodeResponse.getDefaultInstance())
-            .on(
-                    ControlCalls.updateNode(),
-                    message("node { spec { availability: AVAILABILITY_DRAIN } }", UpdateNodeResponse.class));
+            .on(ControlCalls.getNode(), "")
+            .on(ControlCalls.updateNode(), "node { spec { availability: AVAILABILITY_DRAIN } }");
 
     private void progress(String text) {
-        daemon.on(
-                ControlCalls.getNodeProgress(),
-                message("availability: AVAILABILITY_DRAIN " + text, GetNodeProgressResponse.class));
+        daemon.on(ControlCalls.getNodeProgress(), "availability: AVAILABILITY_DRAIN " + text);
     }
 
     @Test
@@ -55,7 +47,7 @@ class NodeWaitTest {
 
     @Test
     void theWaitFailsIfSomebodyMakesTheNodeActive() {
-        daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getNodeProgress(), "");
 
         assertThat(daemon.run(DRAIN + "--detach=false a").err()).contains("was changed to Active meanwhile");
     }

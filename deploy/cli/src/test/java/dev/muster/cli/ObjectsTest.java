@@ -4,23 +4,10 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.CreateConfigRequest;
-import dev.muster.api.CreateConfigResponse;
 import dev.muster.api.CreateNetworkRequest;
-import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.CreateSecretRequest;
-import dev.muster.api.CreateSecretResponse;
-import dev.muster.api.GetClusterResponse;
-import dev.muster.api.GetConfigResponse;
-import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.ListConfigsRequest;
-import dev.muster.api.ListConfigsResponse;
-import dev.muster.api.ListNetworksResponse;
-import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListSecretsRequest;
-import dev.muster.api.ListSecretsResponse;
-import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.RemoveNetworkResponse;
-import dev.muster.api.VersionResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import java.io.IOException;
@@ -38,7 +25,7 @@ class ObjectsTest {
 
     @Test
     void secretCreateTakesStandardInputOrAFile() throws IOException {
-        daemon.on(ControlCalls.createSecret(), message("secret { id: \"sid\" }", CreateSecretResponse.class));
+        daemon.on(ControlCalls.createSecret(), "secret { id: \"sid\" }");
         assertThat(daemon.run(
                         "secret create -l a=b --template-driver golang db_password -".replace("db_password", "dbp"),
                         "hush\n"))
@@ -68,11 +55,11 @@ class ObjectsTest {
 
     @Test
     void secretList() {
-        daemon.on(ControlCalls.listSecrets(), message("""
+        daemon.on(ControlCalls.listSecrets(), """
             secrets { id: "s1" payload_version: 2 spec { annotations { name: "b" labels { key: "x" value: "1" } } } meta { created_at { seconds: 1772359200 } updated_at { seconds: 1772366395 } } }
             secrets { id: "s0" spec { annotations { name: "a" } driver { name: "vault" } } }
             users { key: "s1" value { services: ["w", "x", "y", "z"] former: "old" } }
-            """, ListSecretsResponse.class));
+            """);
         assertThat(daemon.run("secret ls").out()).isEqualTo("""
             ID        NAME      DRIVER    CREATED       UPDATED         VERSION   USED BY
             s0        a         vault                                   1        \s
@@ -86,7 +73,7 @@ class ObjectsTest {
 
     @Test
     void listsHaveEarlierVersionsIfAskedFor() {
-        daemon.on(ControlCalls.listConfigs(), ListConfigsResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listConfigs(), "");
         daemon.run("config ls -a");
         assertThat(daemon.sent(ControlCalls.listConfigs()))
                 .isEqualTo(ListConfigsRequest.newBuilder().setEarlier(true).build());
@@ -94,15 +81,12 @@ class ObjectsTest {
 
     @Test
     void configCreateAndInspect() {
-        daemon.on(ControlCalls.createConfig(), message("config { id: \"cid\" }", CreateConfigResponse.class));
+        daemon.on(ControlCalls.createConfig(), "config { id: \"cid\" }");
         assertThat(daemon.run("config create c -", "data").out()).isEqualTo("cid\n");
         assertThat(daemon.sent(ControlCalls.createConfig()))
                 .isEqualTo(message("spec { annotations { name: \"c\" } data: \"data\" }", CreateConfigRequest.class));
         daemon.on(
-                ControlCalls.getConfig(),
-                message(
-                        "config { id: \"cid\" spec { annotations { name: \"c\" } data: \"data\" } }",
-                        GetConfigResponse.class));
+                ControlCalls.getConfig(), "config { id: \"cid\" spec { annotations { name: \"c\" } data: \"data\" } }");
         assertThat(daemon.run("config inspect --pretty c").out())
                 .startsWith("ID:\tcid\nName:\tc\n")
                 .endsWith("Data:\ndata\n");
@@ -123,7 +107,7 @@ class ObjectsTest {
         --ingress --scope swarm --ipv6 --ipam-driver x --ipam-opt a=b n => driver {} ingress: true scope: "swarm" ipv6: true ipam { driver { name: "x" options { key: "a" value: "b" } } }
         """)
     void networkCreate(String flags, String spec) {
-        daemon.on(ControlCalls.createNetwork(), message("network { id: \"nid\" }", CreateNetworkResponse.class));
+        daemon.on(ControlCalls.createNetwork(), "network { id: \"nid\" }");
         assertThat(daemon.run("network create " + flags)).isEqualTo(new Run(0, "nid\n", ""));
         var expected = message("spec {" + spec + "}", CreateNetworkRequest.class).toBuilder();
         expected.getSpecBuilder().getAnnotationsBuilder().setName("n");
@@ -132,9 +116,7 @@ class ObjectsTest {
 
     @Test
     void warningsOfANetworkStandBesideItsId() {
-        daemon.on(
-                ControlCalls.createNetwork(),
-                message("network { id: \"nid\" } warnings: \"w\"", CreateNetworkResponse.class));
+        daemon.on(ControlCalls.createNetwork(), "network { id: \"nid\" } warnings: \"w\"");
         assertThat(daemon.run("network create n")).isEqualTo(new Run(0, "nid\n", "w\n"));
     }
 
@@ -154,10 +136,10 @@ class ObjectsTest {
 
     @Test
     void networkListAndRemove() {
-        daemon.on(ControlCalls.listNetworks(), message("""
+        daemon.on(ControlCalls.listNetworks(), """
             networks { id: "aaaaaaaaaaaaaaaaaaaaaaaaa" spec { annotations { name: "front" } driver { name: "overlay" } } }
             networks { id: "bbbbbbbbbbbbbbbbbbbbbbbbb" spec { annotations { name: "ingress" } ingress: true } }
-            """, ListNetworksResponse.class));
+            """);
         assertThat(daemon.run("network ls").out()).isEqualTo("""
             NETWORK ID     NAME      DRIVER    SCOPE
             aaaaaaaaaaaa   front     overlay   swarm
@@ -165,10 +147,10 @@ class ObjectsTest {
             """);
         assertThat(daemon.run("network ls -q --no-trunc").out())
                 .isEqualTo("aaaaaaaaaaaaaaaaaaaaaaaaa\nbbbbbbbbbbbbbbbbbbbbbbbbb\n");
-        daemon.on(ControlCalls.getNetwork(), GetNetworkResponse.getDefaultInstance());
-        daemon.on(ControlCalls.removeNetwork(), RemoveNetworkResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getNetwork(), "");
+        daemon.on(ControlCalls.removeNetwork(), "");
         assertThat(daemon.run("network rm a b").out()).isEqualTo("a\nb\n");
-        daemon.on(ControlCalls.getNetwork(), message("network { spec { ingress: true } }", GetNetworkResponse.class));
+        daemon.on(ControlCalls.getNetwork(), "network { spec { ingress: true } }");
         assertThat(daemon.run("network rm ingress", "n\n").out())
                 .startsWith("WARNING!")
                 .doesNotEndWith("ingress\n");
@@ -181,17 +163,15 @@ class ObjectsTest {
 
     @Test
     void infoShowsTheNodeAndItsCluster() {
-        daemon.on(NodeCalls.nodeInfo(), message("""
+        daemon.on(NodeCalls.nodeInfo(), """
             state: LOCAL_ACTIVE node_id: "n1" node_address: "10.0.0.1" control_available: true hostname: "alpha" cpus: 2 memory_bytes: 8589934592
             remote_managers { address: "10.0.0.1:2377" } containers { running: 2 stopped: 1 } warnings: "no swap"
-            """, NodeInfoResponse.class));
+            """);
         daemon.on(
                 ControlCalls.getCluster(),
-                message(
-                        "cluster { id: \"c1\" default_address_pools: \"10.0.0.0/8\" subnet_size: 24 data_path_port:"
-                                + " 4789 root_ca { rotation {} } spec { signing_ca_certificate_pem: \"PEM\\n\" } }",
-                        GetClusterResponse.class));
-        daemon.on(ControlCalls.listNodes(), message("nodes { manager_status {} } nodes {}", ListNodesResponse.class));
+                "cluster { id: \"c1\" default_address_pools: \"10.0.0.0/8\" subnet_size: 24 data_path_port:"
+                        + " 4789 root_ca { rotation {} } spec { signing_ca_certificate_pem: \"PEM\\n\" } }");
+        daemon.on(ControlCalls.listNodes(), "nodes { manager_status {} } nodes {}");
         Run run = daemon.run("info");
         assertThat(run.status()).isZero();
         assertThat(run.err()).isEqualTo("WARNING: no swap\n");
@@ -228,7 +208,7 @@ class ObjectsTest {
                     """)
                 .contains(" Containers: 3\n  Running: 2\n")
                 .contains(" Total Memory: 8GiB\n");
-        daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
+        daemon.on(NodeCalls.nodeInfo(), "");
         assertThat(daemon.run("info").out()).contains(" Swarm: inactive\n").doesNotContain("NodeID");
         daemon.json("/info", "{\"Swarm\":{\"LocalNodeState\":\"active\"}}");
         assertThat(daemon.run("info --format {{.Swarm.LocalNodeState}}").out()).isEqualTo("active\n");
@@ -236,10 +216,10 @@ class ObjectsTest {
 
     @Test
     void infoAsksNobodyButItsOwnDaemon() {
-        daemon.on(NodeCalls.nodeInfo(), message("""
+        daemon.on(NodeCalls.nodeInfo(), """
             state: LOCAL_ACTIVE node_id: "n1" control_available: true error: "2 of 3 managers do not answer"
             cluster { id: "c1" subnet_size: 24 } nodes: 5 managers: 3
-            """, NodeInfoResponse.class));
+            """);
         assertThat(daemon.run("info").out())
                 .contains("  Error: 2 of 3 managers do not answer\n", "  ClusterID: c1\n  Managers: 3\n  Nodes: 5\n");
         assertThat(daemon.requests()).hasSize(1);
@@ -249,10 +229,8 @@ class ObjectsTest {
     void versionShowsBothSidesAndTheClientAlone() {
         daemon.on(
                 NodeCalls.version(),
-                message(
-                        "version: \"9.9\" api_version: \"1.51\" min_api_version: \"1.24\" os: \"linux\" architecture:"
-                                + " \"amd64\"",
-                        VersionResponse.class));
+                "version: \"9.9\" api_version: \"1.51\" min_api_version: \"1.24\" os: \"linux\" architecture:"
+                        + " \"amd64\"");
         Run run = daemon.run("version");
         assertThat(run.status()).isZero();
         assertThat(run.out())

@@ -3,12 +3,8 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetConfigResponse;
-import dev.muster.api.GetSecretResponse;
 import dev.muster.api.UpdateConfigRequest;
-import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateSecretRequest;
-import dev.muster.api.UpdateSecretResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -23,16 +19,12 @@ class PayloadUpdateTest {
     void newContentIsSentAndTheServicesThatGetItAreNamed() {
         daemon.on(
                 ControlCalls.getSecret(),
-                message(
-                        "secret { id: \"i\" meta { version: 7 } spec { annotations { name: \"key\" labels { key: \"a\""
-                                + " value: \"b\" } } } }",
-                        GetSecretResponse.class));
+                "secret { id: \"i\" meta { version: 7 } spec { annotations { name: \"key\" labels { key: \"a\""
+                        + " value: \"b\" } } } }");
         daemon.on(
                 ControlCalls.updateSecret(),
-                message(
-                        "secret { id: \"j\" meta { version: 8 } } services { key: \"s2\" value: \"web\" } services {"
-                                + " key: \"s1\" value: \"worker\" }",
-                        UpdateSecretResponse.class));
+                "secret { id: \"j\" meta { version: 8 } } services { key: \"s2\" value: \"web\" } services {"
+                        + " key: \"s1\" value: \"worker\" }");
 
         assertThat(daemon.run("secret update -d key -", "new\n"))
                 .isEqualTo(new Run(0, "Updating secret key\nUpdating service web\nUpdating service worker\n", ""));
@@ -49,10 +41,8 @@ class PayloadUpdateTest {
     void labelsChangeWithoutContent() {
         daemon.on(
                 ControlCalls.getConfig(),
-                message(
-                        "config { id: \"i\" spec { annotations { labels { key: \"a\" value: \"b\" } } data: \"x\" } }",
-                        GetConfigResponse.class));
-        daemon.on(ControlCalls.updateConfig(), message("config { id: \"i\" }", UpdateConfigResponse.class));
+                "config { id: \"i\" spec { annotations { labels { key: \"a\" value: \"b\" } } data: \"x\" } }");
+        daemon.on(ControlCalls.updateConfig(), "config { id: \"i\" }");
 
         assertThat(daemon.run("config update --label-rm a --label-add c=d conf"))
                 .isEqualTo(new Run(0, "Unchanged config conf\n", ""));

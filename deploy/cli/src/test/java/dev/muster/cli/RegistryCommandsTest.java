@@ -3,10 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ListRegistryLoginsResponse;
-import dev.muster.api.RemoveRegistryLoginResponse;
 import dev.muster.api.SetRegistryLoginRequest;
-import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -16,9 +13,7 @@ class RegistryCommandsTest {
     private final FakeDaemon daemon = FakeDaemon.start();
 
     private SetRegistryLoginRequest sent(String options, String input) {
-        daemon.on(
-                ControlCalls.setRegistryLogin(),
-                message("login { id: 'r.com' username: 'ci' }", SetRegistryLoginResponse.class));
+        daemon.on(ControlCalls.setRegistryLogin(), "login { id: 'r.com' username: 'ci' }");
         assertThat(daemon.run("registry login r.com" + options, input).out()).contains("logs in to r.com as ci");
         return daemon.sent(ControlCalls.setRegistryLogin());
     }
@@ -47,10 +42,10 @@ class RegistryCommandsTest {
 
     @Test
     void listsTheLastCheck() {
-        daemon.on(ControlCalls.listRegistryLogins(), message("""
+        daemon.on(ControlCalls.listRegistryLogins(), """
             logins { id: "a.com" username: "ci" status { succeeded_at { seconds: 1772362800 } } }
             logins { id: "b.com" username: "AWS" helper: "ecr" status { checked_at { seconds: 1772362800 } error: "refused" } }
-            """, ListRegistryLoginsResponse.class));
+            """);
 
         assertThat(daemon.run(
                                 "registry ls --format {{.Registry}}|{{.User}}|{{.Helper}}|{{.LastSuccess}}|{{.LastError}}")
@@ -60,9 +55,7 @@ class RegistryCommandsTest {
 
     @Test
     void logoutNamesTheServicesThatNeededTheLogin() {
-        daemon.on(
-                ControlCalls.removeRegistryLogin(),
-                message("registry: 'r.com' services: ['api', 'web']", RemoveRegistryLoginResponse.class));
+        daemon.on(ControlCalls.removeRegistryLogin(), "registry: 'r.com' services: ['api', 'web']");
 
         assertThat(daemon.run("registry logout r.com").err()).contains("only public images from r.com: api, web");
     }

@@ -3,12 +3,6 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.CreateServiceResponse;
-import dev.muster.api.GetClusterResponse;
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListRoutesResponse;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
@@ -42,7 +36,7 @@ class RouteCommandsTest {
     @BeforeEach
     void answer() {
         SampleCluster.answer(daemon);
-        daemon.on(RouteCalls.listRoutes(), message("""
+        daemon.on(RouteCalls.listRoutes(), """
             routes {
               route { host: 'a.test' path: '/api' service_name: 'web' port: 80 } url: 'https://a.test/api'
               desired_tasks: 2 certificate: 'waiting' problems: ['no task is ready', 'no address']
@@ -51,13 +45,13 @@ class RouteCommandsTest {
               route { host: 'b.test' service_name: 'web' redirect: 'a.test' } url: 'https://b.test'
               certificate: 'valid' works: true
             }
-            """, ListRoutesResponse.class));
+            """);
     }
 
     private void withRoutedService() {
-        daemon.on(ControlCalls.getService(), message("service " + ROUTED, GetServiceResponse.class))
-                .on(ControlCalls.createService(), message("service " + ROUTED, CreateServiceResponse.class))
-                .on(ControlCalls.listServices(), message("services " + ROUTED, ListServicesResponse.class));
+        daemon.on(ControlCalls.getService(), "service " + ROUTED)
+                .on(ControlCalls.createService(), "service " + ROUTED)
+                .on(ControlCalls.listServices(), "services " + ROUTED);
     }
 
     @Test
@@ -75,13 +69,13 @@ class RouteCommandsTest {
     @Test
     void printsThePrivateRootOrSaysHowToGetOne() {
         assertThat(daemon.run("route root").err()).contains("created for the first route with tls=internal");
-        daemon.on(RouteCalls.listRoutes(), message("internal_root_pem: 'A\\nB\\n'", ListRoutesResponse.class));
+        daemon.on(RouteCalls.listRoutes(), "internal_root_pem: 'A\\nB\\n'");
         assertThat(daemon.run("route root")).isEqualTo(new Run(0, "A\nB\n", ""));
     }
 
     @Test
     void updateReplacesClearsAndKeepsSettings() {
-        daemon.on(ControlCalls.getCluster(), message(CLUSTER, GetClusterResponse.class));
+        daemon.on(ControlCalls.getCluster(), CLUSTER);
         daemon.run(
                 "swarm update --route-max-header-size 64k --route-ports 82,445 --acme-root= --route-constraint= --route-trusted-proxy ::1");
         assertThat(daemon.sent(ControlCalls.updateCluster()).getSpec().getRoutes())
@@ -99,7 +93,7 @@ class RouteCommandsTest {
 
     @Test
     void settingsThatOlderManagersWouldIgnoreAreRefused() {
-        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 11 }", GetClusterResponse.class));
+        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 11 }");
         for (var flag :
                 new String[] {"--acme-eab-secret s", "--route-max-header-size 64k", "--route-proxy-protocol ::1"}) {
             assertThat(daemon.run("swarm update " + flag).err()).contains("requires feature level 12");
@@ -108,7 +102,7 @@ class RouteCommandsTest {
 
     @Test
     void infoShowsTheSettings() {
-        daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE " + CLUSTER, NodeInfoResponse.class));
+        daemon.on(NodeCalls.nodeInfo(), "state: LOCAL_ACTIVE " + CLUSTER);
         assertThat(daemon.run("info").out())
                 .contains("HTTPS Port: 444", "ACME Email: me@a.test", "Constraints: node.role==worker");
     }

@@ -3,73 +3,19 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.ClusterVolumeResponse;
-import dev.muster.api.CreateAddressResponse;
-import dev.muster.api.CreateConfigResponse;
-import dev.muster.api.CreateNetworkResponse;
-import dev.muster.api.CreateSecretResponse;
 import dev.muster.api.CreateServiceResponse;
-import dev.muster.api.CreateUserResponse;
-import dev.muster.api.DismissProblemResponse;
-import dev.muster.api.FollowStackResponse;
-import dev.muster.api.GetBackupStatusResponse;
-import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.GetClusterResponse;
-import dev.muster.api.GetConfigResponse;
-import dev.muster.api.GetHealthResponse;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
-import dev.muster.api.GetNodeProgressResponse;
 import dev.muster.api.GetNodeResponse;
-import dev.muster.api.GetSecretResponse;
 import dev.muster.api.GetServiceResponse;
-import dev.muster.api.GetUnlockKeyResponse;
-import dev.muster.api.InitResponse;
-import dev.muster.api.JoinResponse;
-import dev.muster.api.LeaveResponse;
-import dev.muster.api.ListAddressesResponse;
-import dev.muster.api.ListClientsResponse;
-import dev.muster.api.ListConfigsResponse;
-import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListRegistryLoginsResponse;
-import dev.muster.api.ListRoutesResponse;
-import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.ListStorageResponse;
-import dev.muster.api.ListTasksResponse;
-import dev.muster.api.ListTrustRulesResponse;
-import dev.muster.api.ListUsersResponse;
 import dev.muster.api.Node;
-import dev.muster.api.NodeContents;
-import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.PruneNodeResponse;
-import dev.muster.api.PrunePlan;
-import dev.muster.api.PruneSharedImagesResponse;
-import dev.muster.api.RemoveBackupTargetResponse;
-import dev.muster.api.RemoveNodeResponse;
-import dev.muster.api.RemoveStackResponse;
-import dev.muster.api.RestoreResponse;
-import dev.muster.api.RetireStackKeysResponse;
-import dev.muster.api.RollBackStackResponse;
-import dev.muster.api.RotateStackKeysResponse;
-import dev.muster.api.SendStateResponse;
 import dev.muster.api.Service;
-import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceLogsResponse;
-import dev.muster.api.SetAddressResponse;
-import dev.muster.api.SetBackupTargetResponse;
-import dev.muster.api.SetRegistryLoginResponse;
-import dev.muster.api.StackHistoryResponse;
 import dev.muster.api.StorageResponse;
-import dev.muster.api.UpdateClusterResponse;
-import dev.muster.api.UpdateConfigResponse;
-import dev.muster.api.UpdateNodeResponse;
-import dev.muster.api.UpdateSecretResponse;
 import dev.muster.api.UpdateServiceResponse;
-import dev.muster.api.VersionResponse;
 import dev.muster.api.call.AddressCalls;
 import dev.muster.api.call.ClusterVolumeCalls;
 import dev.muster.api.call.ControlCalls;
@@ -177,8 +123,8 @@ final class SampleCluster {
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":1200}")
                 .json("/images/create", "{\"status\":\"Digest: sha256:a\"}")
                 .json("/images/load", "{\"stream\":\"Loaded image: nginx:1\"}")
-                .on(ImageCalls.listSharedImages(), ListSharedImagesResponse.getDefaultInstance())
-                .on(ImageCalls.pruneSharedImages(), PruneSharedImagesResponse.getDefaultInstance())
+                .on(ImageCalls.listSharedImages(), "")
+                .on(ImageCalls.pruneSharedImages(), "")
                 .json("/images/get", "a tar archive")
                 .json("/images/docker.io/library/nginx/push", "{\"status\":\"Pushed\",\"id\":\"a\"}")
                 .json("/system/df", "{\"LayersSize\":10,\"Images\":[" + image + "],\"Containers\":[],\"Volumes\":[]}")
@@ -197,25 +143,25 @@ final class SampleCluster {
                 .setCertificatePem(ByteString.copyFromUtf8(ROOT));
         daemon
                 .on(ControlCalls.getCluster(), cluster.build())
-                .on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance())
-                .on(ControlCalls.getUnlockKey(), message("unlock_key: \"K\"", GetUnlockKeyResponse.class))
-                .on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class))
-                .on(NodeCalls.join(), JoinResponse.getDefaultInstance())
-                .on(NodeCalls.leave(), LeaveResponse.getDefaultInstance())
-                .on(NodeCalls.restore(), message("node_id: \"n1\"", RestoreResponse.class))
-                .on(NodeCalls.nodeInfo(), message(SELF, NodeInfoResponse.class))
-                .on(NodeCalls.version(), VersionResponse.getDefaultInstance())
+                .on(ControlCalls.updateCluster(), "")
+                .on(ControlCalls.getUnlockKey(), "unlock_key: \"K\"")
+                .on(NodeCalls.init(), "node_id: \"n1\"")
+                .on(NodeCalls.join(), "")
+                .on(NodeCalls.leave(), "")
+                .on(NodeCalls.restore(), "node_id: \"n1\"")
+                .on(NodeCalls.nodeInfo(), SELF)
+                .on(NodeCalls.version(), "")
                 .on(
                         ControlCalls.getNode(),
                         GetNodeResponse.newBuilder().setNode(node()).build())
                 .on(
                         ControlCalls.listNodes(),
                         ListNodesResponse.newBuilder().addNodes(node()).build())
-                .on(ControlCalls.nodeContents(), message("items { name: \"c\" }", NodeContents.class))
-                .on(ControlCalls.planPrune(), message("items { name: \"c\" }", PrunePlan.class))
-                .on(ControlCalls.pruneNode(), PruneNodeResponse.getDefaultInstance())
-                .on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance())
-                .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance())
+                .on(ControlCalls.nodeContents(), "items { name: \"c\" }")
+                .on(ControlCalls.planPrune(), "items { name: \"c\" }")
+                .on(ControlCalls.pruneNode(), "")
+                .on(ControlCalls.updateNode(), "")
+                .on(ControlCalls.removeNode(), "")
                 .stream(NodeCalls.backup(), "{}")
                 .json("/nodes/n1", "{\"ID\":\"n1\"}")
                 .json("/info", "{\"ID\":\"n1\"}")
@@ -233,11 +179,11 @@ final class SampleCluster {
                 .on(
                         ReleaseCalls.runJob(),
                         UpdateServiceResponse.newBuilder().setService(job).build())
-                .on(ReleaseCalls.rebalanceService(), UpdateServiceResponse.getDefaultInstance())
-                .on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance())
-                .on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance())
-                .on(ReleaseCalls.promoteService(), UpdateServiceResponse.getDefaultInstance())
-                .on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance())
+                .on(ReleaseCalls.rebalanceService(), "")
+                .on(ControlCalls.stopService(), "")
+                .on(ControlCalls.startService(), "")
+                .on(ReleaseCalls.promoteService(), "")
+                .on(ControlCalls.updateService(), "")
                 .answer(
                         ControlCalls.getService(),
                         request -> GetServiceResponse.newBuilder()
@@ -250,17 +196,17 @@ final class SampleCluster {
                                 : ListServicesResponse.newBuilder()
                                         .addServices(WEB)
                                         .build())
-                .on(ControlCalls.listTasks(), message("tasks { " + TASK + " }", ListTasksResponse.class))
-                .on(ControlCalls.applyStack(), message("""
+                .on(ControlCalls.listTasks(), "tasks { " + TASK + " }")
+                .on(ControlCalls.applyStack(), """
                     actions { action: CREATE kind: KIND_SERVICE name: "s_web" id: "sidaaaaaaaaaaaaaaaaaaaaaa" }
-                    """, ApplyStackResponse.class))
-                .on(ReleaseCalls.stackHistory(), message("deploys { number: 1 }", StackHistoryResponse.class))
-                .on(ReleaseCalls.rollBackStack(), message("""
+                    """)
+                .on(ReleaseCalls.stackHistory(), "deploys { number: 1 }")
+                .on(ReleaseCalls.rollBackStack(), """
                     to: 1 plan { actions { action: UPDATE kind: KIND_SERVICE name: "s_web" id: "sidaaaaaaaaaaaaaaaaaaaaaa" } }
-                    """, RollBackStackResponse.class))
-                .on(HealthCalls.getHealth(), message("problems { name: 's' }", GetHealthResponse.class))
-                .on(HealthCalls.dismissProblem(), DismissProblemResponse.getDefaultInstance())
-                .on(ControlCalls.removeStack(), RemoveStackResponse.getDefaultInstance())
+                    """)
+                .on(HealthCalls.getHealth(), "problems { name: 's' }")
+                .on(HealthCalls.dismissProblem(), "")
+                .on(ControlCalls.removeStack(), "")
                 .stream(ControlCalls.serviceLogs(), "{}", message("""
                     searched: true
                     messages { context { service_id: "sid" task_id: "tidaaaaaaaaaaaaaaaaaaaaaa" node_id: "n1" } line: "x\\n" attributes { key: "b" value: "2" } }
@@ -282,51 +228,44 @@ final class SampleCluster {
                         StorageCalls.adoptVolume(),
                         StorageCalls.restoreVolume())
                 .forEach(call -> daemon.on(call, started));
-        daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
-                .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
-        daemon.on(ControlCalls.getNodeProgress(), GetNodeProgressResponse.getDefaultInstance());
-        daemon.on(StorageCalls.getBackupStatus(), GetBackupStatusResponse.getDefaultInstance());
-        daemon.on(
-                StorageCalls.listStorage(),
-                message("volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }", ListStorageResponse.class));
-        daemon.on(ControlCalls.createUser(), CreateUserResponse.getDefaultInstance())
-                .on(ControlCalls.setRegistryLogin(), SetRegistryLoginResponse.getDefaultInstance())
-                .on(StorageCalls.setBackupTarget(), SetBackupTargetResponse.getDefaultInstance())
-                .on(NodeCalls.setAddress(), SetAddressResponse.getDefaultInstance())
-                .on(NodeCalls.sendState(), SendStateResponse.getDefaultInstance())
-                .on(StorageCalls.getBackupTarget(), GetBackupTargetResponse.getDefaultInstance())
-                .on(StorageCalls.removeBackupTarget(), RemoveBackupTargetResponse.getDefaultInstance())
-                .on(
-                        ControlCalls.listRegistryLogins(),
-                        message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))
-                .on(ControlCalls.listUsers(), message("users { name: \"ann\" }", ListUsersResponse.class))
-                .on(ControlCalls.serviceHistory(), message("versions { revision: 2 }", ServiceHistoryResponse.class));
-        daemon.on(TrustCalls.list(), message("entries { rule { pattern: '*' } }", ListTrustRulesResponse.class));
-        daemon.on(
-                AddressCalls.list(),
-                message("addresses { spec { name: 'web' } works: true }", ListAddressesResponse.class));
-        daemon.on(AddressCalls.create(), message("spec { name: 'web' }", CreateAddressResponse.class));
-        daemon.on(FollowCalls.follow(), FollowStackResponse.getDefaultInstance());
-        daemon.on(StackKeyCalls.rotate(), RotateStackKeysResponse.getDefaultInstance());
-        daemon.on(StackKeyCalls.retire(), RetireStackKeysResponse.getDefaultInstance());
-        daemon.on(RouteCalls.listRoutes(), message("routes { route { host: 'a.test' } }", ListRoutesResponse.class));
-        daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));
-        daemon.on(ControlCalls.createSecret(), CreateSecretResponse.getDefaultInstance())
-                .on(ControlCalls.getSecret(), message("secret { " + secret + " }", GetSecretResponse.class))
-                .on(ControlCalls.listSecrets(), message("secrets { " + secret + " }", ListSecretsResponse.class))
-                .on(ControlCalls.updateSecret(), message(services, UpdateSecretResponse.class))
-                .on(ControlCalls.updateConfig(), message(services, UpdateConfigResponse.class))
-                .on(ControlCalls.createConfig(), CreateConfigResponse.getDefaultInstance())
-                .on(ControlCalls.getConfig(), message("config { " + secret + " }", GetConfigResponse.class))
-                .on(ControlCalls.listConfigs(), message("configs { " + secret + " }", ListConfigsResponse.class))
-                .on(ControlCalls.createNetwork(), CreateNetworkResponse.getDefaultInstance())
-                .on(ControlCalls.listNetworks(), message("networks { " + network + " }", ListNetworksResponse.class))
+        daemon.on(ClusterVolumeCalls.update(), "").on(ClusterVolumeCalls.detach(), "");
+        daemon.on(ControlCalls.getNodeProgress(), "");
+        daemon.on(StorageCalls.getBackupStatus(), "");
+        daemon.on(StorageCalls.listStorage(), "volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }");
+        daemon.on(ControlCalls.createUser(), "")
+                .on(ControlCalls.setRegistryLogin(), "")
+                .on(StorageCalls.setBackupTarget(), "")
+                .on(NodeCalls.setAddress(), "")
+                .on(NodeCalls.sendState(), "")
+                .on(StorageCalls.getBackupTarget(), "")
+                .on(StorageCalls.removeBackupTarget(), "")
+                .on(ControlCalls.listRegistryLogins(), "logins { id: 'r.com' }")
+                .on(ControlCalls.listUsers(), "users { name: \"ann\" }")
+                .on(ControlCalls.serviceHistory(), "versions { revision: 2 }");
+        daemon.on(TrustCalls.list(), "entries { rule { pattern: '*' } }");
+        daemon.on(AddressCalls.list(), "addresses { spec { name: 'web' } works: true }");
+        daemon.on(AddressCalls.create(), "spec { name: 'web' }");
+        daemon.on(FollowCalls.follow(), "");
+        daemon.on(StackKeyCalls.rotate(), "");
+        daemon.on(StackKeyCalls.retire(), "");
+        daemon.on(RouteCalls.listRoutes(), "routes { route { host: 'a.test' } }");
+        daemon.on(ControlCalls.listClients(), "clients { name: \"ann\" }");
+        daemon.on(ControlCalls.createSecret(), "")
+                .on(ControlCalls.getSecret(), "secret { " + secret + " }")
+                .on(ControlCalls.listSecrets(), "secrets { " + secret + " }")
+                .on(ControlCalls.updateSecret(), services)
+                .on(ControlCalls.updateConfig(), services)
+                .on(ControlCalls.createConfig(), "")
+                .on(ControlCalls.getConfig(), "config { " + secret + " }")
+                .on(ControlCalls.listConfigs(), "configs { " + secret + " }")
+                .on(ControlCalls.createNetwork(), "")
+                .on(ControlCalls.listNetworks(), "networks { " + network + " }")
                 .raw(ControlCalls.getNetwork(), request -> {
                     String name = request.read(GetNetworkRequest.parser()).getId();
                     var found = message("network { id: \"" + name + "-id\" }", GetNetworkResponse.class);
                     return name.equals("gone")
                             ? FakeDaemon.refusal(404, "not_found", "network gone not found")
-                            : FakeDaemon.ok("application/proto", found.toByteArray());
+                            : FakeDaemon.ok(found);
                 })
                 .json("/secrets/s", "{\"ID\":\"i\"}")
                 .json("/configs/c", "{\"ID\":\"j\"}")

@@ -41,12 +41,9 @@ final class SampleContainers {
                                                 .equals("missing")
                                         && !pulled.getAndSet(!pulled.get())
                                 ? FakeDaemon.refusal(404, "not_found", "No such image")
-                                : FakeDaemon.ok(
-                                        "application/proto",
-                                        CreateContainerResponse.newBuilder()
-                                                .setId("c")
-                                                .build()
-                                                .toByteArray()))
+                                : FakeDaemon.ok(CreateContainerResponse.newBuilder()
+                                        .setId("c")
+                                        .build()))
                 .json("/containers/c", "")
                 .json("/containers/c/start", "")
                 .json("/containers/c/update", "{}")

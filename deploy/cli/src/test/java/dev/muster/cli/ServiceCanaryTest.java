@@ -3,11 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.PromoteServiceRequest;
-import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ReleaseCalls;
 import java.util.Map;
@@ -29,13 +25,11 @@ class ServiceCanaryTest {
     private void web(String status) {
         String service = "service { " + WEB + status + " }";
         String task = "tasks { service_name: 'web' slot: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING }";
-        daemon.on(ControlCalls.getService(), message(service, GetServiceResponse.class))
-                .on(ControlCalls.updateService(), message(service, UpdateServiceResponse.class))
-                .on(ReleaseCalls.promoteService(), message(service, UpdateServiceResponse.class))
-                .on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance())
-                .on(
-                        ControlCalls.listTasks(),
-                        message(task + "}" + task + " purpose: CANARY }", ListTasksResponse.class));
+        daemon.on(ControlCalls.getService(), service)
+                .on(ControlCalls.updateService(), service)
+                .on(ReleaseCalls.promoteService(), service)
+                .on(ControlCalls.listNodes(), "")
+                .on(ControlCalls.listTasks(), task + "}" + task + " purpose: CANARY }");
     }
 
     @Test
@@ -79,9 +73,7 @@ class ServiceCanaryTest {
         web("update_status { state: ROLLBACK_COMPLETED rollback_requested: true }");
         daemon.on(
                 ControlCalls.listTasks(),
-                message(
-                        "tasks { slot: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }",
-                        ListTasksResponse.class));
+                "tasks { slot: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }");
         assertThat(daemon.run("service rollback -q web")).isEqualTo(new Run(0, "web\n", ""));
     }
 
@@ -119,11 +111,11 @@ class ServiceCanaryTest {
     @Test
     void psShowsTheOwnImageOfAHook() {
         web("");
-        daemon.on(ControlCalls.listTasks(), message("""
+        daemon.on(ControlCalls.listTasks(), """
             tasks { service_id: 'sid' service_name: 'web' revision: 2 slot: 1 }
             tasks { service_id: 'sid' service_name: 'web' revision: 2 slot: 1 purpose: PRE_START }
             revisions { key: 'sid.2' value { task { container { image: 'web:2' hooks { pre_start { image: 'db:1' } } } } } }
-            """, ListTasksResponse.class));
+            """);
         assertThat(daemon.run("service ps --format {{.Name}},{{.Image}} web").out())
                 .isEqualTo("web.1,web:2\nweb.1 (pre_start),db:1\n");
     }

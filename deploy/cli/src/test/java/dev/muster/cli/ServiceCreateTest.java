@@ -3,11 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.CreateServiceResponse;
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListTasksRequest;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.call.ControlCalls;
 import java.util.Map;
@@ -21,9 +17,7 @@ class ServiceCreateTest {
     private final FakeDaemon daemon = FakeDaemon.start();
 
     private ServiceSpec created(String line) {
-        daemon.on(
-                ControlCalls.createService(),
-                message("service { id: \"sid\" } warnings: \"careful\"", CreateServiceResponse.class));
+        daemon.on(ControlCalls.createService(), "service { id: \"sid\" } warnings: \"careful\"");
         assertThat(daemon.run("service create -d " + line)).isEqualTo(new Run(0, "sid\n", "careful\n"));
         return daemon.sent(ControlCalls.createService()).getSpec();
     }
@@ -168,7 +162,7 @@ class ServiceCreateTest {
 
     @Test
     void theRouteFlagSetsTheLabel() {
-        daemon.on(ControlCalls.createService(), CreateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.createService(), "");
         daemon.run("service create -d --route a.test/api,port=8080 nginx");
         assertThat(daemon.sent(ControlCalls.createService())
                         .getSpec()
@@ -179,20 +173,14 @@ class ServiceCreateTest {
 
     @Test
     void createWaitsForConvergence() {
-        daemon.on(ControlCalls.createService(), message("service { id: \"sid\" }", CreateServiceResponse.class));
+        daemon.on(ControlCalls.createService(), "service { id: \"sid\" }");
         daemon.on(
                 ControlCalls.getService(),
-                message(
-                        "service { id: \"sid\" spec { replicated { replicas: 1 } update { monitor { nanos: 1 } } } }",
-                        GetServiceResponse.class));
-        daemon.on(
-                ControlCalls.listNodes(),
-                message("nodes { id: \"n\" status { state: NODE_READY } }", ListNodesResponse.class));
+                "service { id: \"sid\" spec { replicated { replicas: 1 } update { monitor { nanos: 1 } } } }");
+        daemon.on(ControlCalls.listNodes(), "nodes { id: \"n\" status { state: NODE_READY } }");
         daemon.on(
                 ControlCalls.listTasks(),
-                message(
-                        "tasks { slot: 1 node_id: \"n\" desired_state: TASK_RUNNING status { state: TASK_RUNNING } }",
-                        ListTasksResponse.class));
+                "tasks { slot: 1 node_id: \"n\" desired_state: TASK_RUNNING status { state: TASK_RUNNING } }");
         Run run = daemon.run("service create nginx");
         assertThat(run.status()).isZero();
         assertThat(run.out()).isEqualTo("""

@@ -1,32 +1,26 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ServiceHistoryResponse;
-import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ServiceHistoryTest {
     @AutoClose
-    private final FakeDaemon daemon = FakeDaemon.start()
-            .on(
-                    ControlCalls.getService(),
-                    message("service { id: \"sid\" meta { version: 7 } }", GetServiceResponse.class));
+    private final FakeDaemon daemon =
+            FakeDaemon.start().on(ControlCalls.getService(), "service { id: \"sid\" meta { version: 7 } }");
 
     @Test
     void showsEachRevisionWithItsChanges() {
-        daemon.on(ControlCalls.serviceHistory(), message("""
+        daemon.on(ControlCalls.serviceHistory(), """
             versions {
               revision: 2 current: true created_at { seconds: 1772362800 } actor { name: "ann" address: "10.0.0.7" }
               changes { field: "image" before: "nginx:1" after: "nginx:2" }
               changes { field: "environment.KEY" after: "" hidden: true }
             }
             versions { revision: 1 created_at { seconds: 1772359200 } }
-            """, ServiceHistoryResponse.class));
+            """);
 
         assertThat(daemon.run("service history web").out()).isEqualTo("""
             revision 2 (current), About an hour ago, by ann from 10.0.0.7
@@ -41,7 +35,7 @@ class ServiceHistoryTest {
 
     @Test
     void rollbackNamesTheRevision() {
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateService(), "");
 
         assertThat(daemon.run("service rollback --detach --to 3 web").out()).isEqualTo("web\n");
         var sent = daemon.sent(ControlCalls.updateService());

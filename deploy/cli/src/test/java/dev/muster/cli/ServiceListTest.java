@@ -4,8 +4,6 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ListServicesRequest;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -18,13 +16,13 @@ class ServiceListTest {
 
     @Test
     void listShowsModesReplicasAndPorts() {
-        daemon.on(ControlCalls.listServices(), message("""
+        daemon.on(ControlCalls.listServices(), """
             services { id: "bbbbbbbbbbbbbbbbbbbbbbbbb" spec { annotations { name: "web10" } replicated { replicas: 3 } task { container { image: "nginx:1@sha256:0" } placement { max_replicas: 2 } } } endpoint { ports { target_port: 80 published_port: 80 } } }
             services { id: "aaaaaaaaaaaaaaaaaaaaaaaaa" spec { annotations { name: "web9" } global {} task { container { image: "x" } } } }
             services { id: "ccccccccccccccccccccccccc" spec { annotations { name: "job" } replicated_job { total_completions: 5 } } }
             counts { key: "bbbbbbbbbbbbbbbbbbbbbbbbb" value { running: 2 desired: 3 } }
             counts { key: "ccccccccccccccccccccccccc" value { running: 1 desired: 1 completed: 2 } }
-            """, ListServicesResponse.class));
+            """);
         assertThat(daemon.run("service ls --filter label=a --filter label=b").out())
                 .isEqualTo("""
             ID             NAME      MODE             REPLICAS               IMAGE     PORTS
@@ -44,12 +42,12 @@ class ServiceListTest {
 
     @Test
     void lsTellsOfUpdatesThatArePaused() {
-        daemon.on(ControlCalls.listServices(), message("""
+        daemon.on(ControlCalls.listServices(), """
             services { id: "a" spec { annotations { name: "api" } replicated { } } update_status { state: PAUSED } }
             services { id: "b" spec { annotations { name: "db" } replicated { } } update_status { state: COMPLETED } }
             counts { key: "a" value { running: 1 desired: 2 } }
             counts { key: "b" value { running: 1 desired: 1 } }
-            """, ListServicesResponse.class));
+            """);
         assertThat(daemon.run("service ls --format {{.Name}}={{.Replicas}}").out())
                 .isEqualTo("api=1/2 (update paused)\ndb=1/1\n");
     }
@@ -73,29 +71,29 @@ class ServiceListTest {
                 "services { id: 'a' update_status { state: " + update + " } spec { task { restart { condition: "
                         + restart + " } } } } counts { key: 'a' value { desired: 1 running: "
                         + (states.contains("RUNNING") ? 1 : 0) + " } }";
-        daemon.on(ControlCalls.listServices(), message(service, ListServicesResponse.class));
+        daemon.on(ControlCalls.listServices(), service);
         var tasks = new StringBuilder();
         int created = 0;
         for (String state : states.split(" ", -1)) {
             tasks.append("tasks { service_id: 'a' slot: 1 desired_state: TASK_RUNNING meta { created_at { seconds: "
                     + ++created + " } } status { err: 'e' state: TASK_" + state + " } } ");
         }
-        daemon.on(ControlCalls.listTasks(), message(tasks.toString(), ListTasksResponse.class));
+        daemon.on(ControlCalls.listTasks(), tasks.toString());
         assertThat(daemon.run("service ls --format {{.Replicas}}").out()).isEqualTo(replicas + "\n");
     }
 
     @Test
     void lsMarksTheOldTasksThatACompletedUpdateHasLeft() {
-        daemon.on(ControlCalls.listServices(), message("""
+        daemon.on(ControlCalls.listServices(), """
             services { id: 'a' revision: 2
               update_status { state: COMPLETED completed_at {} message: 'update completed; 1 task has failed' } }
             counts { key: 'a' value { desired: 2 running: 2 } }
-            """, ListServicesResponse.class));
-        daemon.on(ControlCalls.listTasks(), message("""
+            """);
+        daemon.on(ControlCalls.listTasks(), """
             tasks { service_id: 'a' slot: 1 revision: 2 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }
             tasks { service_id: 'a' slot: 2 revision: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }
             tasks { service_id: 'a' slot: 2 revision: 2 desired_state: TASK_SHUTDOWN status { state: TASK_REJECTED } }
-            """, ListTasksResponse.class));
+            """);
         assertThat(daemon.run("service ls --format {{.Replicas}}").out()).isEqualTo("2/2 (1 not updated)\n");
     }
 }

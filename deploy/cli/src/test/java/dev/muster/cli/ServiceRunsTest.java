@@ -2,12 +2,7 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceLogsRequest;
-import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ReleaseCalls;
 import org.junit.jupiter.api.AutoClose;
@@ -26,12 +21,12 @@ class ServiceRunsTest {
 
     @BeforeEach
     void answers() {
-        daemon.on(ControlCalls.getService(), Messages.message("service " + JOB, GetServiceResponse.class));
-        daemon.on(ControlCalls.listServices(), Messages.message("services " + JOB, ListServicesResponse.class));
-        daemon.on(ReleaseCalls.runJob(), Messages.message("service " + JOB, UpdateServiceResponse.class));
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getService(), "service " + JOB);
+        daemon.on(ControlCalls.listServices(), "services " + JOB);
+        daemon.on(ReleaseCalls.runJob(), "service " + JOB);
+        daemon.on(ControlCalls.updateService(), "");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), "");
     }
 
     @Test
@@ -43,22 +38,22 @@ class ServiceRunsTest {
 
     @Test
     void aSkippedRunIsNewerThanTheRunThatCausedIt() {
-        daemon.on(ControlCalls.getService(), Messages.message("""
+        daemon.on(ControlCalls.getService(), """
             service { job_status { schedule {
               results { result: SKIPPED due_at { seconds: 120 } }
               results { result: COMPLETE started_at { seconds: 60 } }
               results { result: SKIPPED due_at { seconds: 240 } }
-              current { started_at { seconds: 180 } } } } }""", GetServiceResponse.class));
+              current { started_at { seconds: 180 } } } } }""");
         assertThat(daemon.run("service history --runs --format {{.Result}} job").out())
                 .isEqualTo("skipped\nrunning\nskipped\ncomplete\n");
     }
 
     @Test
     void theLogsOfARunAreThoseOfItsTasks() {
-        daemon.on(ControlCalls.listTasks(), Messages.message("""
+        daemon.on(ControlCalls.listTasks(), """
             tasks { id: "a" node_id: "n" job_iteration: 2 status { state: TASK_COMPLETE } }
             tasks { id: "b" node_id: "n" job_iteration: 2 status { state: TASK_FAILED } }
-            tasks { id: "gone" node_id: "n" job_iteration: 1 status { state: TASK_ORPHANED } }""", ListTasksResponse.class));
+            tasks { id: "gone" node_id: "n" job_iteration: 1 status { state: TASK_ORPHANED } }""");
         daemon.stream(ControlCalls.serviceLogs(), "{}");
 
         assertThat(daemon.run("service logs --run 2 job")).isEqualTo(new Run(0, "", ""));

@@ -1,13 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksResponse;
-import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -21,12 +15,12 @@ class ServiceStopTest {
     private final FakeDaemon daemon = FakeDaemon.start();
 
     private void stoppedWith(String tasks) {
-        daemon.on(ControlCalls.getService(), message("service { " + STOPPED + " }", GetServiceResponse.class));
-        daemon.on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance());
-        daemon.on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance());
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), message(tasks, ListTasksResponse.class));
+        daemon.on(ControlCalls.getService(), "service { " + STOPPED + " }");
+        daemon.on(ControlCalls.stopService(), "");
+        daemon.on(ControlCalls.startService(), "");
+        daemon.on(ControlCalls.updateService(), "");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), tasks);
     }
 
     @Test
@@ -62,7 +56,7 @@ class ServiceStopTest {
 
     @Test
     void theListSaysWhoHasStoppedItAndWhen() {
-        daemon.on(ControlCalls.listServices(), message("services { " + STOPPED + " }", ListServicesResponse.class));
+        daemon.on(ControlCalls.listServices(), "services { " + STOPPED + " }");
         assertThat(daemon.run("service ls --format {{.Replicas}}").out())
                 .isEqualTo("0/0 (stopped by ann at 1970-01-01T00:01:00Z)\n");
     }

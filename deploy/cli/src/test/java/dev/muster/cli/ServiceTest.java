@@ -7,8 +7,6 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.GetTaskRequest;
 import dev.muster.api.GetTaskResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
@@ -50,17 +48,15 @@ class ServiceTest {
         """;
 
     private void tasks() {
-        daemon.on(ControlCalls.getService(), message("service { id: \"sid\" }", GetServiceResponse.class));
-        daemon.on(
-                ControlCalls.listNodes(),
-                message("nodes { id: \"n1\" description { hostname: \"alpha\" } }", ListNodesResponse.class));
-        daemon.on(ControlCalls.listTasks(), message("""
+        daemon.on(ControlCalls.getService(), "service { id: \"sid\" }");
+        daemon.on(ControlCalls.listNodes(), "nodes { id: \"n1\" description { hostname: \"alpha\" } }");
+        daemon.on(ControlCalls.listTasks(), """
             tasks { id: "t1aaaaaaaaaaaaaaaaaaaaaaa" service_id: "sid" service_name: "web" revision: 1 slot: 1 node_id: "n1" desired_state: TASK_RUNNING
                     meta { created_at { seconds: 200 } } status { state: TASK_RUNNING timestamp { seconds: 1772366340 } host_ports { target_port: 80 published_port: 8080 } } }
             tasks { id: "t0aaaaaaaaaaaaaaaaaaaaaaa" service_id: "sid" service_name: "web" revision: 1 slot: 1 node_id: "n1" desired_state: TASK_SHUTDOWN
                     meta { created_at { seconds: 100 } } status { state: TASK_FAILED timestamp { seconds: 1772362800 } err: "task: non-zero exit (137): killed by somebody" } }
             revisions { key: "sid.1" value { task { container { image: "nginx:1@sha256:0" } } } }
-            """, ListTasksResponse.class));
+            """);
     }
 
     @Test
@@ -84,11 +80,11 @@ class ServiceTest {
 
     @Test
     void psShowsWhatIsToBeKnownOfWhereATaskWasPlacedUnlessItFailed() {
-        daemon.on(ControlCalls.getService(), message("service { id: \"sid\" }", GetServiceResponse.class));
-        daemon.on(ControlCalls.listTasks(), message("""
+        daemon.on(ControlCalls.getService(), "service { id: \"sid\" }");
+        daemon.on(ControlCalls.listTasks(), """
             tasks { slot: 1 placement_note: "empty volume db" }
             tasks { slot: 2 placement_note: "empty volume db" status { err: "no such file" } }
-            """, ListTasksResponse.class));
+            """);
         assertThat(daemon.run("service ps --no-resolve --format {{.Error}} db").out())
                 .isEqualTo("\"empty volume db\"\n\"no such file\"\n");
     }
@@ -178,7 +174,7 @@ class ServiceTest {
     /** On a terminal both streams end in one place. */
     @Test
     void logsOfBothStreamsAreReadInTheOrderInWhichTheyWereWritten() {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
         daemon.stream(ControlCalls.serviceLogs(), "{}", message("""
             messages { stream: LOG_STDOUT line: "1\\n" } messages { stream: LOG_STDERR line: "2\\n" }
             messages { stream: LOG_STDOUT line: "3\\n" } messages { stream: LOG_STDERR line: "4\\n" }
@@ -205,18 +201,12 @@ class ServiceTest {
         daemon.raw(
                 ControlCalls.getService(),
                 request -> request.read(GetServiceRequest.parser()).getId().equals("web")
-                        ? FakeDaemon.ok(
-                                "application/proto",
-                                message("service { id: \"sid\" }", GetServiceResponse.class)
-                                        .toByteArray())
+                        ? FakeDaemon.ok(message("service { id: \"sid\" }", GetServiceResponse.class))
                         : FakeDaemon.refusal(404, "not_found", "no such service"));
         daemon.raw(
                 ControlCalls.getTask(),
                 request -> request.read(GetTaskRequest.parser()).getId().equals("t7")
-                        ? FakeDaemon.ok(
-                                "application/proto",
-                                message("task { id: \"t7\" }", GetTaskResponse.class)
-                                        .toByteArray())
+                        ? FakeDaemon.ok(message("task { id: \"t7\" }", GetTaskResponse.class))
                         : FakeDaemon.refusal(404, "not_found", "no such task"));
         daemon.stream(ControlCalls.serviceLogs(), "{}");
         assertThat(daemon.run("service logs " + name).status()).isZero();
@@ -237,9 +227,7 @@ class ServiceTest {
         daemon.refuse(ControlCalls.getService(), 404, "not_found", "service t not found");
         daemon.refuse(ControlCalls.getTask(), 404, "not_found", "task t not found");
         assertThat(daemon.run("service logs t")).isEqualTo(new Run(1, "", "no such task or service: t\n"));
-        daemon.on(
-                ControlCalls.getTask(),
-                message("task { id: \"tid\" } revision { task { container { tty: true } } }", GetTaskResponse.class));
+        daemon.on(ControlCalls.getTask(), "task { id: \"tid\" } revision { task { container { tty: true } } }");
         assertThat(daemon.run("service logs t").err()).isEqualTo("tty service logs only supported with --raw\n");
         daemon.stream(ControlCalls.serviceLogs(), "{}");
         assertThat(daemon.run("service logs --raw t").status()).isZero();
@@ -249,12 +237,8 @@ class ServiceTest {
 
     @Test
     void inspectPrintsForPeople() {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
-        daemon.on(
-                ControlCalls.listNetworks(),
-                message(
-                        "networks { id: \"net1\" spec { annotations { name: \"front\" } } }",
-                        dev.muster.api.ListNetworksResponse.class));
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
+        daemon.on(ControlCalls.listNetworks(), "networks { id: \"net1\" spec { annotations { name: \"front\" } } }");
         assertThat(daemon.run("service inspect --pretty web").out()).isEqualTo("""
 
             ID:	sid
@@ -304,9 +288,7 @@ class ServiceTest {
     @Test
     void prettyShowsNoUpdateConfigOfJobs() {
         for (String mode : List.of("replicated_job", "global_job")) {
-            daemon.on(
-                    ControlCalls.getService(),
-                    message("service { spec { " + mode + " {} } }", GetServiceResponse.class));
+            daemon.on(ControlCalls.getService(), "service { spec { " + mode + " {} } }");
             assertThat(daemon.run("service inspect --pretty job").out())
                     .contains("Job")
                     .doesNotContain("UpdateConfig", "RollbackConfig");

@@ -3,18 +3,13 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.HookSpec;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
@@ -52,13 +47,11 @@ class ServiceUpdateTest {
     void aPausedUpdateFailsTheCommand() {
         daemon.on(
                 ControlCalls.getService(),
-                message(
-                        "service { id: \"sid\" spec { replicated { replicas: 1 } } update_status { state: PAUSED"
-                                + " message: \"why\" } }",
-                        GetServiceResponse.class));
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
+                "service { id: \"sid\" spec { replicated { replicas: 1 } } update_status { state: PAUSED"
+                        + " message: \"why\" } }");
+        daemon.on(ControlCalls.updateService(), "");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), "");
         Run run = daemon.run("service rollback web");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("service update paused: why\n");
@@ -77,7 +70,7 @@ class ServiceUpdateTest {
 
     @Test
     void aCountOfGpusReservesAndOtherDevicesAreShared() {
-        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 12 }", GetClusterResponse.class));
+        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 12 }");
         var task = updated("--gpus 2,driver=amd --gpus \"device=0,1,2\" --device-add a.com/b=c --device-rm gpu=2")
                 .getTask();
         assertThat(task.getResources().getReservations().getGenericList())
@@ -89,20 +82,17 @@ class ServiceUpdateTest {
 
     @Test
     void sharedDevicesAreNotSentToManagersThatWouldIgnoreThem() {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
-        daemon.on(ControlCalls.getCluster(), message("cluster { feature_level: 11 }", GetClusterResponse.class));
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
+        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 11 }");
         assertThat(daemon.run("service update -d --gpus all web").err()).contains("requires feature level 12");
     }
 
     private ServiceSpec updated(String flags) {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
+        daemon.on(ControlCalls.updateService(), "");
         daemon.raw(
                 ControlCalls.getNetwork(),
-                request -> FakeDaemon.ok(
-                        "application/proto",
-                        message("network { id: \"net1\" }", GetNetworkResponse.class)
-                                .toByteArray()));
+                request -> FakeDaemon.ok(message("network { id: \"net1\" }", GetNetworkResponse.class)));
         assertThat(daemon.run("service update -d " + flags + " web")).isEqualTo(new Run(0, "web\n", ""));
         UpdateServiceRequest request = daemon.sent(ControlCalls.updateService());
         assertThat(request.getId()).isEqualTo("sid");
@@ -190,12 +180,8 @@ class ServiceUpdateTest {
 
     @Test
     void updateRefusesWhatCannotBe() {
-        daemon.on(
-                ControlCalls.getService(),
-                message(
-                        "service { spec { global {} task { networks { target: \"net1\" } } } }",
-                        GetServiceResponse.class));
-        daemon.on(ControlCalls.getNetwork(), message("network { id: \"net1\" }", GetNetworkResponse.class));
+        daemon.on(ControlCalls.getService(), "service { spec { global {} task { networks { target: \"net1\" } } } }");
+        daemon.on(ControlCalls.getNetwork(), "network { id: \"net1\" }");
         assertThat(daemon.run("service update --replicas 3 web").err())
                 .isEqualTo("replicas can only be used with replicated mode\n");
         assertThat(daemon.run("service update --network-add front web").err())
@@ -213,10 +199,8 @@ class ServiceUpdateTest {
     void aPortThatIsNotThereIsNotRemovedInSilence() {
         daemon.on(
                 ControlCalls.getService(),
-                message(
-                        "service {" + CURRENT.replace("published_port: 80", "published_port: 8085") + "}",
-                        GetServiceResponse.class));
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+                "service {" + CURRENT.replace("published_port: 80", "published_port: 8085") + "}");
+        daemon.on(ControlCalls.updateService(), "");
         assertThat(daemon.run("service update -d --publish-rm 8085 web").err())
                 .isEqualTo("warning: --publish-rm 8085 has no effect: port 8085 is published for the container's port"
                         + " 80, so use --publish-rm 80\n");
@@ -248,7 +232,7 @@ class ServiceUpdateTest {
         "create, --publish 1-65535, nginx"
     })
     void refusesMorePortsThanThereAre(String command, String flag, String operand) {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
 
         assertThat(daemon.run(command + " " + (flag + " ").repeat(500) + operand))
                 .isEqualTo(new Run(1, "", "the command specifies more than 196605 ports\n"));
@@ -267,8 +251,8 @@ class ServiceUpdateTest {
         --placement-pref-rm spread=x        => none
         """)
     void warnsWhenARemovalMatchesNothing(String flag, String there) {
-        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
+        daemon.on(ControlCalls.updateService(), "");
         assertThat(daemon.run("service update -d " + flag + " web"))
                 .isEqualTo(new Run(0, "web\n", "warning: " + flag + " has no effect: the service has " + there + "\n"));
     }
@@ -287,9 +271,7 @@ class ServiceUpdateTest {
         daemon.refuse(ControlCalls.getService(), 404, "not_found", "service redis not found");
         daemon.refuse(ControlCalls.removeService(), 404, "not_found", "service redis not found");
         daemon.refuse(ControlCalls.getTask(), 404, "not_found", "task redis not found");
-        daemon.on(
-                ControlCalls.listServices(),
-                message("services { spec { annotations { name: \"shop_redis\" } } }", ListServicesResponse.class));
+        daemon.on(ControlCalls.listServices(), "services { spec { annotations { name: \"shop_redis\" } } }");
         assertThat(daemon.run("service " + command).err()).contains("; did you mean \"shop_redis\"?");
     }
 
@@ -310,7 +292,7 @@ class ServiceUpdateTest {
         Run run = daemon.run("service " + command);
         assertThat(run.status()).isOne();
         assertThat(run.err()).contains("nothing was changed", advice);
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateService(), "");
         assertThat(daemon.run("service update -d --autoscale= --replicas 5 web"))
                 .isEqualTo(new Run(0, "web\n", ""));
     }
@@ -320,18 +302,11 @@ class ServiceUpdateTest {
         daemon.raw(ControlCalls.getService(), request -> switch (request.read(GetServiceRequest.parser())
                 .getId()) {
             case "web" ->
-                FakeDaemon.ok(
-                        "application/proto",
-                        message("service { id: \"sid\" spec { replicated {} } }", GetServiceResponse.class)
-                                .toByteArray());
-            case "all" ->
-                FakeDaemon.ok(
-                        "application/proto",
-                        message("service { spec { global {} } }", GetServiceResponse.class)
-                                .toByteArray());
+                FakeDaemon.ok(message("service { id: \"sid\" spec { replicated {} } }", GetServiceResponse.class));
+            case "all" -> FakeDaemon.ok(message("service { spec { global {} } }", GetServiceResponse.class));
             default -> FakeDaemon.refusal(404, "not_found", "service gone not found");
         });
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateService(), "");
         assertThat(daemon.run("service scale -d gone=1 web=4 all=2 web=x"))
                 .isEqualTo(new Run(1, "web scaled to 4\n", """
             gone: Error response from daemon: service gone not found
@@ -351,12 +326,10 @@ class ServiceUpdateTest {
     void scaleTellsAllProblemsWhenAServiceDoesNotConverge() {
         daemon.on(
                 ControlCalls.getService(),
-                message(
-                        "service { id: \"sid\" spec { replicated {} } update_status { state: PAUSED message: \"m\" } }",
-                        GetServiceResponse.class));
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
-        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+                "service { id: \"sid\" spec { replicated {} } update_status { state: PAUSED message: \"m\" } }");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), "");
+        daemon.on(ControlCalls.updateService(), "");
         Run run = daemon.run("service scale web=4 api=x");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("""

@@ -3,13 +3,6 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.GetServiceResponse;
-import dev.muster.api.GetTaskResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListServicesResponse;
-import dev.muster.api.ListTasksResponse;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
@@ -29,12 +22,12 @@ class StackDiffTest {
 
     @BeforeEach
     void aManager() {
-        daemon.on(NodeCalls.nodeInfo(), message("control_available: true", NodeInfoResponse.class));
-        daemon.on(ControlCalls.listServices(), ListServicesResponse.getDefaultInstance());
+        daemon.on(NodeCalls.nodeInfo(), "control_available: true");
+        daemon.on(ControlCalls.listServices(), "");
     }
 
     private void answers(String actions) {
-        daemon.on(ControlCalls.applyStack(), message(actions, ApplyStackResponse.class));
+        daemon.on(ControlCalls.applyStack(), actions);
     }
 
     @Test
@@ -141,10 +134,9 @@ class StackDiffTest {
     /** A stack whose only service has this status and these tasks. */
     private Run deploys(String flags, String service, String tasks) {
         answers("actions { action: UPDATE kind: KIND_SERVICE name: \"s_web\" id: \"w\" }");
-        daemon.on(
-                ControlCalls.getService(), message("service { id: \"w\" " + service + " }", GetServiceResponse.class));
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), message(tasks, ListTasksResponse.class));
+        daemon.on(ControlCalls.getService(), "service { id: \"w\" " + service + " }");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), tasks);
         return daemon.run("stack deploy -q " + flags + " -c - s", FILE);
     }
 
@@ -154,7 +146,7 @@ class StackDiffTest {
                 ControlCalls.serviceLogs(),
                 "{}",
                 message("messages { line: \"no config\" }", ServiceLogsResponse.class));
-        daemon.on(ControlCalls.getTask(), message("task { status { err: \"exit 3\" } }", GetTaskResponse.class));
+        daemon.on(ControlCalls.getTask(), "task { status { err: \"exit 3\" } }");
         Run run = deploys(
                 "--detach=false",
                 "update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }",
@@ -172,7 +164,7 @@ class StackDiffTest {
     void aFailedPreStartFailsTheDeployWithItsLastOutput(String hook, String update, String advice) {
         daemon.stream(
                 ControlCalls.serviceLogs(), "{}", message("messages { line: 'no table' }", ServiceLogsResponse.class));
-        daemon.on(ControlCalls.getTask(), message("task { purpose: PRE_START }", GetTaskResponse.class));
+        daemon.on(ControlCalls.getTask(), "task { purpose: PRE_START }");
         Run run = deploys(
                 "--detach=false",
                 "spec { annotations { name: 's_web' } } update_status { state: " + update + " } pre_start { state: "
@@ -198,9 +190,9 @@ class StackDiffTest {
     void aChangeOfLeaderDoesNotEndTheWaiting() {
         var asked = new AtomicInteger();
         answers("actions { action: UPDATE kind: KIND_SERVICE name: \"s_web\" id: \"w\" }");
-        daemon.on(ControlCalls.getService(), message("""
+        daemon.on(ControlCalls.getService(), """
             service { id: "w" spec { replicated { replicas: 0 } update { monitor { nanos: 1 } } } }
-            """, GetServiceResponse.class));
+            """);
         daemon.raw(
                 ControlCalls.listTasks(),
                 _ -> asked.incrementAndGet() <= 2

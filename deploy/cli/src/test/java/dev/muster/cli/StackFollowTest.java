@@ -1,11 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FollowStackResponse;
-import dev.muster.api.ListFollowedStacksResponse;
-import dev.muster.api.ListServicesResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.FollowCalls;
 import dev.muster.cli.console.Console.Terminal;
@@ -30,11 +26,7 @@ class StackFollowTest {
 
     @Test
     void sendsOnlyTheNamedVariablesAndPrintsTheWebhook() {
-        daemon.on(
-                FollowCalls.follow(),
-                message(
-                        "commit: '0123456789' webhook_path: '/webhook/t' dashboard: 'm1:1'",
-                        FollowStackResponse.class));
+        daemon.on(FollowCalls.follow(), "commit: '0123456789' webhook_path: '/webhook/t' dashboard: 'm1:1'");
 
         assertThat(run("stack follow --git https://a.test/r -c s.yml -e TAG -e A=1 shop")
                         .out())
@@ -51,12 +43,12 @@ class StackFollowTest {
 
     @Test
     void listsAFollowedStackEvenWithoutServices() {
-        daemon.on(ControlCalls.listServices(), ListServicesResponse.getDefaultInstance());
-        daemon.on(FollowCalls.list(), message("""
+        daemon.on(ControlCalls.listServices(), "");
+        daemon.on(FollowCalls.list(), """
             entries { drift: "shop_web removed" stack {
               id: "shop" source { url: "https://a.test/r" branch: "main" }
               deployed { commit: "0123456789" } failure { error: "not deployed" detail: "why" } } }
-            """, ListFollowedStacksResponse.class));
+            """);
 
         assertThat(run("stack ls").out().replaceAll("  +", "|")).isEqualTo("""
             NAME|SERVICES|FOLLOWS|COMMIT|DRIFT|ERROR

@@ -4,12 +4,8 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesRequest;
-import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksRequest;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.RemoveStackRequest;
@@ -54,20 +50,20 @@ class StackTest {
     }
 
     private void aManager() {
-        daemon.on(NodeCalls.nodeInfo(), message("control_available: true", NodeInfoResponse.class));
-        daemon.on(ControlCalls.listServices(), message("""
+        daemon.on(NodeCalls.nodeInfo(), "control_available: true");
+        daemon.on(ControlCalls.listServices(), """
             services { id: "w" spec { annotations { name: "s_web" } } }
             services { id: "q" spec { annotations { name: "s_worker" } } }
             services { id: "r" pending_delete: true spec { annotations { name: "s_going" } } }
-            """, ListServicesResponse.class));
-        daemon.on(ControlCalls.applyStack(), message("""
+            """);
+        daemon.on(ControlCalls.applyStack(), """
             actions { action: REMOVE kind: KIND_SERVICE name: "s_old" id: "o" }
             actions { action: CREATE kind: KIND_NETWORK name: "s_default" id: "n" }
             actions { action: UNCHANGED kind: KIND_CONFIG name: "s_c" id: "c" }
             actions { action: UPDATE kind: KIND_SERVICE name: "s_web" id: "w" }
             actions { action: UNCHANGED kind: KIND_SERVICE name: "s_api" id: "a" }
             warnings: "image r.com/web:2 could not be accessed"
-            """, ApplyStackResponse.class));
+            """);
     }
 
     @Test
@@ -117,11 +113,9 @@ class StackTest {
         aManager();
         daemon.on(
                 ControlCalls.getService(),
-                message(
-                        "service { id: \"w\" spec { replicated { replicas: 0 } update { monitor { nanos: 1 } } } }",
-                        dev.muster.api.GetServiceResponse.class));
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
+                "service { id: \"w\" spec { replicated { replicas: 0 } update { monitor { nanos: 1 } } } }");
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), "");
         Run run = run("stack up --detach=false -c - s", "services: {web: {image: nginx, restart: always}}");
         assertThat(run.status()).isZero();
         assertThat(run.out()).endsWith("""
@@ -206,7 +200,7 @@ class StackTest {
         assertThat(run("stack deploy -c - '").err()).isEqualTo("invalid stack name: \"'\"\n");
         assertThat(run("stack deploy --resolve-image x -c - s").err())
                 .isEqualTo("Invalid option x for flag --resolve-image\n");
-        daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
+        daemon.on(NodeCalls.nodeInfo(), "");
         assertThat(run("stack deploy -d -c - s", "services: {}").err())
                 .startsWith("this node is not a swarm manager. Use \"muster swarm init\"");
         daemon.on(
@@ -252,11 +246,11 @@ class StackTest {
     }
 
     private void services() {
-        daemon.on(ControlCalls.listServices(), message("""
+        daemon.on(ControlCalls.listServices(), """
             services { id: "w" spec { annotations { name: "s_web" labels { key: "com.docker.stack.namespace" value: "s" } } } }
             services { id: "a" spec { annotations { name: "s_api" labels { key: "com.docker.stack.namespace" value: "s" } } } }
             services { id: "x" spec { annotations { name: "t_x" labels { key: "com.docker.stack.namespace" value: "t10" } } } }
-            """, ListServicesResponse.class));
+            """);
     }
 
     @Test
@@ -273,12 +267,8 @@ class StackTest {
     @Test
     void servicesAndTasksOfAStack() {
         services();
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
-        daemon.on(
-                ControlCalls.listTasks(),
-                message(
-                        "tasks { id: \"t\" service_id: \"w\" service_name: \"s_web\" slot: 1 }",
-                        ListTasksResponse.class));
+        daemon.on(ControlCalls.listNodes(), "");
+        daemon.on(ControlCalls.listTasks(), "tasks { id: \"t\" service_id: \"w\" service_name: \"s_web\" slot: 1 }");
         assertThat(run("stack services s --format {{.Name}} -f name=x").out()).isEqualTo("s_api\ns_web\nt_x\n");
         assertThat(daemon.sent(ControlCalls.listServices()))
                 .isEqualTo(message(
@@ -294,8 +284,8 @@ class StackTest {
 
     @Test
     void anEmptyStackIsSaid() {
-        daemon.on(ControlCalls.listServices(), ListServicesResponse.getDefaultInstance());
-        daemon.on(ControlCalls.removeStack(), RemoveStackResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listServices(), "");
+        daemon.on(ControlCalls.removeStack(), "");
         assertThat(run("stack services s")).isEqualTo(new Run(0, "", "Nothing found in stack: s\n"));
         assertThat(run("stack ps s")).isEqualTo(new Run(1, "", "nothing found in stack: s\n"));
         assertThat(run("stack rm s")).isEqualTo(new Run(0, "", "Nothing found in stack: s\n"));
@@ -309,11 +299,9 @@ class StackTest {
         daemon.raw(
                 ControlCalls.removeStack(),
                 request -> FakeDaemon.ok(
-                        "application/proto",
                         (request.read(RemoveStackRequest.parser()).getAskFirst()
-                                        ? removed.toBuilder().clearActions().build()
-                                        : removed)
-                                .toByteArray()));
+                                ? removed.toBuilder().clearActions().build()
+                                : removed)));
 
         assertThat(daemon.onTerminal("stack rm s", "n").out()).isEqualTo("The only copy.\nRemove s? [y/N] ");
         assertThat(daemon.onTerminal("stack rm s", "y").out()).endsWith("[y/N] Removing service s_web\n");
@@ -324,21 +312,17 @@ class StackTest {
     @Test
     void removeSaysWhatIsRemovedAndGoesOnAfterAnError() {
         services();
-        daemon.on(
-                ControlCalls.listTasks(),
-                message("tasks { status { state: TASK_SHUTDOWN } }", ListTasksResponse.class));
+        daemon.on(ControlCalls.listTasks(), "tasks { status { state: TASK_SHUTDOWN } }");
         daemon.raw(
                 ControlCalls.removeStack(),
                 request ->
                         request.read(RemoveStackRequest.parser()).getNamespace().equals("bad")
                                 ? FakeDaemon.refusal(500, "internal", "no leader")
-                                : FakeDaemon.ok(
-                                        "application/proto",
-                                        message("""
+                                : FakeDaemon.ok(message("""
                                             actions { action: REMOVE kind: KIND_SERVICE name: "s_web" }
                                             actions { action: REMOVE kind: KIND_SECRET name: "s_s" }
                                             actions { action: REMOVE kind: KIND_NETWORK name: "s_default" }
-                                            """, RemoveStackResponse.class).toByteArray()));
+                                            """, RemoveStackResponse.class)));
         assertThat(run("stack down -d=false bad s"))
                 .isEqualTo(new Run(1, """
                     Removing service s_web

@@ -3,11 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetBackupStatusResponse;
-import dev.muster.api.GetHealthResponse;
-import dev.muster.api.ListServicesResponse;
 import dev.muster.api.RollBackStackRequest;
-import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.HealthCalls;
 import dev.muster.api.call.ReleaseCalls;
@@ -21,7 +17,7 @@ class StatusTest {
     private final FakeDaemon daemon = FakeDaemon.start();
 
     private void health(String text) {
-        daemon.on(HealthCalls.getHealth(), message(text, GetHealthResponse.class));
+        daemon.on(HealthCalls.getHealth(), text);
     }
 
     @Test
@@ -88,9 +84,7 @@ class StatusTest {
         health(failover + "problems { topic: FAILOVER name: 'db' text: 'would not fail over' }");
         assertThat(daemon.run("status").out()).isEqualTo("WARNING  db would not fail over\n");
 
-        daemon.on(
-                StorageCalls.getBackupStatus(),
-                message(failover + "volumes { name: 'nfs' services: 'db' }", GetBackupStatusResponse.class));
+        daemon.on(StorageCalls.getBackupStatus(), failover + "volumes { name: 'nfs' services: 'db' }");
         assertThat(daemon.run("backup status").out())
                 .endsWith("\n\nFAILOVER db would not fail over. Why.\n         New.\n         Old.\n");
         assertThat(daemon.run("backup status --format json").out().lines())
@@ -102,9 +96,9 @@ class StatusTest {
 
     @Test
     void aRollbackAppliesThePlanThatItHasShown() {
-        daemon.on(ReleaseCalls.rollBackStack(), message("""
+        daemon.on(ReleaseCalls.rollBackStack(), """
             to: 3 plan { plan_id: "p" warnings: "a migration has run" actions { action: REMOVE kind: KIND_SECRET name: "s_key" } }
-            """, RollBackStackResponse.class));
+            """);
         var shown = daemon.run("stack rollback --dry-run s");
         assertThat(shown.out() + shown.err()).contains("Rollback to deploy 3", "- secret s_key", "a migration has run");
         assertThat(daemon.sent(ReleaseCalls.rollBackStack()).getDryRun()).isTrue();
@@ -116,13 +110,11 @@ class StatusTest {
 
     @Test
     void theListOfServicesTellsTwoBuildsOfATagApartAndNamesProblems() {
-        daemon.on(
-                ControlCalls.listServices(),
-                message("""
+        daemon.on(ControlCalls.listServices(), """
             services { id: "a" spec { annotations { name: "a" } task { container { image: "app:1@sha256:%s" } } } }
             services { id: "b" spec { annotations { name: "b" } task { container { image: "app:1@sha256:%s" } } } }
             problems { key: "b" value: "rolled back" }
-            """.formatted("1".repeat(64), "2".repeat(64)), ListServicesResponse.class));
+            """.formatted("1".repeat(64), "2".repeat(64)));
         assertThat(daemon.run("service ls").out().lines())
                 .map(line -> line.replaceFirst(".*(PORTS|app:1) +", "").strip())
                 .containsExactly("BUILD          PROBLEM", "111111111111", "222222222222   rolled back");

@@ -3,26 +3,17 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetNodeResponse;
 import dev.muster.api.InitRequest;
-import dev.muster.api.InitResponse;
 import dev.muster.api.JoinRequest;
-import dev.muster.api.JoinResponse;
-import dev.muster.api.LeaveResponse;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListStorageResponse;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
-import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.SetAddressRequest;
-import dev.muster.api.SetAddressResponse;
 import dev.muster.api.UpdateClusterRequest;
-import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateNodeRequest;
-import dev.muster.api.UpdateNodeResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import dev.muster.api.call.StorageCalls;
@@ -49,17 +40,15 @@ class SwarmAndNodeTest {
     private void aCluster() {
         daemon.on(
                 ControlCalls.getCluster(),
-                message(
-                        "cluster { meta { version: 3 } } worker_token: \"WT\" manager_token: \"MT\"",
-                        GetClusterResponse.class));
-        daemon.on(NodeCalls.nodeInfo(), message("node_id: \"n1\"", NodeInfoResponse.class));
-        daemon.on(ControlCalls.getNode(), message(NODE, GetNodeResponse.class));
+                "cluster { meta { version: 3 } } worker_token: \"WT\" manager_token: \"MT\"");
+        daemon.on(NodeCalls.nodeInfo(), "node_id: \"n1\"");
+        daemon.on(ControlCalls.getNode(), NODE);
     }
 
     @Test
     void initStartsAClusterAndSaysHowToJoinIt() {
         aCluster();
-        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        daemon.on(NodeCalls.init(), "node_id: \"n1\"");
         Run run = daemon.run(
                 "swarm init --advertise-addr 10.0.0.1 --task-history-limit 2 --availability drain --default-addr-pool"
                         + " 10.9.0.0/16");
@@ -94,7 +83,7 @@ class SwarmAndNodeTest {
 
     @Test
     void joinSaysAsWhat() {
-        daemon.on(NodeCalls.join(), message("role: ROLE_WORKER", JoinResponse.class));
+        daemon.on(NodeCalls.join(), "role: ROLE_WORKER");
         assertThat(daemon.run("swarm join --token T 10.0.0.1:2377"))
                 .isEqualTo(new Run(0, "This node joined a swarm as a worker.\n", ""));
         assertThat(daemon.sent(NodeCalls.join()))
@@ -105,7 +94,7 @@ class SwarmAndNodeTest {
 
     @Test
     void joinTokenFailsForARoleThatGetsNone() {
-        daemon.on(ControlCalls.getCluster(), GetClusterResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getCluster(), "");
         assertThat(daemon.run("swarm join-token worker"))
                 .isEqualTo(new Run(1, "", "reading a join token needs the role admin\n"));
     }
@@ -113,7 +102,7 @@ class SwarmAndNodeTest {
     @Test
     void joinTokenShowsAndRotates() {
         aCluster();
-        daemon.on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateCluster(), "");
         assertThat(daemon.run("swarm join-token -q manager").out()).isEqualTo("MT\n");
         assertThat(daemon.run("swarm join-token worker").out()).isEqualTo("""
             To add a worker to this swarm, run the following command:
@@ -130,7 +119,7 @@ class SwarmAndNodeTest {
 
     @Test
     void leave() {
-        daemon.on(NodeCalls.leave(), LeaveResponse.getDefaultInstance());
+        daemon.on(NodeCalls.leave(), "");
         assertThat(daemon.run("swarm leave -f").out()).isEqualTo("Node left the swarm.\n");
         assertThat(daemon.sent(NodeCalls.leave()).getForce()).isTrue();
     }
@@ -138,11 +127,11 @@ class SwarmAndNodeTest {
     @Test
     void nodeListMarksTheNodeThatAnswers() {
         aCluster();
-        daemon.on(ControlCalls.listNodes(), message("""
+        daemon.on(ControlCalls.listNodes(), """
             nodes { id: "n2aaaaaaaaaaaaaaaaaaaaaaa" spec { availability: AVAILABILITY_DRAIN } description { hostname: "b10" engine_version: "0.1" } status { state: NODE_DOWN } }
             nodes { id: "n1" description { hostname: "b9" engine_version: "0.1" } status { state: NODE_READY } manager_status { leader: true } }
             nodes { id: "n3" description { hostname: "a" } status { state: NODE_READY } manager_status { reachability: REACHABILITY_REACHABLE } }
-            """, ListNodesResponse.class));
+            """);
         assertThat(daemon.run("node ls -f role=manager").out()).isEqualTo("""
             ID                            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION
             n3                            a          Ready     Active         Reachable\s\s\s\s\s\s\s\s
@@ -194,7 +183,7 @@ class SwarmAndNodeTest {
     @Test
     void nodeUpdateChangesLabelsAndAvailability() {
         aCluster();
-        daemon.on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateNode(), "");
         Run run =
                 daemon.run("node update --label-add environment=production --label-rm old --availability pause alpha");
         assertThat(run).isEqualTo(new Run(0, "alpha\n", ""));
@@ -212,13 +201,13 @@ class SwarmAndNodeTest {
     @Test
     void rolesAreChangedByPromotionDemotionAndUpdate() {
         aCluster();
-        daemon.on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateNode(), "");
         assertThat(daemon.run("node promote alpha").out()).isEqualTo("Node n1 is already a manager.\n");
         assertThat(daemon.run("node demote alpha")).isEqualTo(new Run(0, "Manager alpha demoted in the swarm.\n", ""));
         assertThat(daemon.sent(ControlCalls.updateNode()).getSpec().getRole()).isEqualTo(NodeRole.ROLE_WORKER);
         assertThat(daemon.run("node update --role worker alpha").out()).isEqualTo("alpha\n");
 
-        daemon.on(ControlCalls.getNode(), message(NODE.replace("ROLE_MANAGER", "ROLE_WORKER"), GetNodeResponse.class));
+        daemon.on(ControlCalls.getNode(), NODE.replace("ROLE_MANAGER", "ROLE_WORKER"));
         assertThat(daemon.run("node demote alpha").out()).isEqualTo("Node n1 is already a worker.\n");
         assertThat(daemon.run("node promote alpha"))
                 .isEqualTo(new Run(0, "Node alpha promoted to a manager in the swarm.\n", ""));
@@ -226,9 +215,7 @@ class SwarmAndNodeTest {
 
     @Test
     void setAddressSaysWhereTheNodeIsAndPrintsWarnings() {
-        daemon.on(
-                NodeCalls.setAddress(),
-                message("address: 'a' data_path_address: 'b' warnings: 'w'", SetAddressResponse.class));
+        daemon.on(NodeCalls.setAddress(), "address: 'a' data_path_address: 'b' warnings: 'w'");
         assertThat(daemon.run("node set-address wg0 --manager m"))
                 .isEqualTo(new Run(0, "This node is ready at a. Its containers' traffic uses b.\n", "WARNING: w\n"));
         assertThat(daemon.sent(NodeCalls.setAddress()))
@@ -274,7 +261,7 @@ class SwarmAndNodeTest {
         var storage = ListStorageResponse.newBuilder();
         daemon.on(ControlCalls.getNode(), node.build())
                 .on(StorageCalls.listStorage(), storage.build())
-                .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance());
+                .on(ControlCalls.removeNode(), "");
         assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty volumes");
         storage.getLeavingBuilder().addRemoval("db starts empty");
         daemon.on(StorageCalls.listStorage(), storage.build());
@@ -306,7 +293,7 @@ class SwarmAndNodeTest {
 
     @Test
     void theJoinTokenCanStayOffTheCommandLine(@TempDir Path directory) throws IOException {
-        daemon.on(NodeCalls.join(), JoinResponse.getDefaultInstance());
+        daemon.on(NodeCalls.join(), "");
         Path file = Files.writeString(directory.resolve("token"), "SWMTKN-1-a-b\n");
 
         assertThat(daemon.run("swarm join --token-file " + file + " m:2377").status())
@@ -329,17 +316,17 @@ class SwarmAndNodeTest {
 
     @Test
     void managersThatDoNotAnswerAreNamedWithWhatRemovesThem() {
-        daemon.on(NodeCalls.nodeInfo(), message("node_id: \"n1\"", NodeInfoResponse.class));
-        daemon.on(ControlCalls.listNodes(), message("""
+        daemon.on(NodeCalls.nodeInfo(), "node_id: \"n1\"");
+        daemon.on(ControlCalls.listNodes(), """
             nodes { id: "n1" description { hostname: "a" } manager_status { leader: true reachability: REACHABILITY_REACHABLE } }
             nodes { id: "n2" description { hostname: "b" } manager_status { reachability: REACHABILITY_UNREACHABLE } }
-            """, ListNodesResponse.class));
+            """);
         assertThat(daemon.run("node ls").err())
                 .startsWith("WARNING: manager b (n2) does not respond, but still counts toward the majority.")
                 .endsWith("    muster node demote n2 && muster node rm n2\n");
         assertThat(daemon.run("node ls -q").err()).isEmpty();
 
-        daemon.on(NodeCalls.join(), message("role: ROLE_MANAGER", JoinResponse.class));
+        daemon.on(NodeCalls.join(), "role: ROLE_MANAGER");
         assertThat(daemon.run("swarm join --token T m:2377").err()).contains("muster node rm n2");
 
         daemon.raw(ControlCalls.listNodes(), _ -> new byte[0]);
@@ -350,20 +337,20 @@ class SwarmAndNodeTest {
 
     @Test
     void theListOfNodesHasAColumnForProblemsWhileThereAreAny() {
-        daemon.on(NodeCalls.nodeInfo(), message("node_id: \"n1\"", NodeInfoResponse.class));
+        daemon.on(NodeCalls.nodeInfo(), "node_id: \"n1\"");
         String nodes = """
             nodes { id: "n1" status { state: NODE_READY } description { hostname: "a" } }
             nodes { id: "n2" status { state: STATE } description {
               hostname: "b" problems { message: "network back: no tunnel" } problems { message: "another" } } }
             """;
-        daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_READY"), ListNodesResponse.class));
+        daemon.on(ControlCalls.listNodes(), nodes.replace("STATE", "NODE_READY"));
         assertThat(daemon.run("node ls").out())
                 .contains("   PROBLEMS\n")
                 .endsWith("   network back: no tunnel (and 1 more: see node inspect)\n");
         assertThat(daemon.run("node ls --format {{.Hostname}}:{{.Problems}}").out())
                 .isEqualTo("a:\nb:network back: no tunnel (and 1 more: see node inspect)\n");
 
-        daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_DOWN"), ListNodesResponse.class));
+        daemon.on(ControlCalls.listNodes(), nodes.replace("STATE", "NODE_DOWN"));
         assertThat(daemon.run("node ls").out()).doesNotContain("PROBLEMS");
     }
 }

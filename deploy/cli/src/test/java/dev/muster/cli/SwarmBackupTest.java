@@ -3,7 +3,6 @@ package dev.muster.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.BackupResponse;
-import dev.muster.api.ConfirmBackupResponse;
 import dev.muster.api.call.NodeCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ class SwarmBackupTest {
 
     @Test
     void saysThatTheLayersOfSharedImagesAreLeftOut() {
-        daemon.on(NodeCalls.confirmBackup(), ConfirmBackupResponse.getDefaultInstance()).stream(
+        daemon.on(NodeCalls.confirmBackup(), "").stream(
                 NodeCalls.backup(),
                 "{}",
                 BackupResponse.newBuilder().setSharedImages(2).build());

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.GetClusterResponse;
-import dev.muster.api.InitResponse;
-import dev.muster.api.ListNodesResponse;
 import dev.muster.api.UpdateClusterRequest;
-import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import java.io.IOException;
@@ -40,8 +37,8 @@ class SwarmCaTest {
         response.getClusterBuilder().getSpecBuilder().setCaForceRotate(4).setSnapshotInterval(77);
         response.getClusterBuilder().getRootCaBuilder().setCertificatePem(ByteString.copyFromUtf8(PEM));
         daemon.on(ControlCalls.getCluster(), response.build());
-        daemon.on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateCluster(), "");
+        daemon.on(ControlCalls.listNodes(), "");
     }
 
     private String file(String name, String text) throws IOException {
@@ -61,7 +58,7 @@ class SwarmCaTest {
 
     @Test
     void caSaysSoIfThereIsNone() {
-        daemon.on(ControlCalls.getCluster(), message("cluster { id: \"c\" }", GetClusterResponse.class));
+        daemon.on(ControlCalls.getCluster(), "cluster { id: \"c\" }");
         assertThat(daemon.run("swarm ca").err()).isEqualTo("no CA information available\n");
     }
 
@@ -144,7 +141,7 @@ class SwarmCaTest {
     @Test
     void initSendsTheAuthoritiesCertificateFromItsFile() throws IOException {
         aCluster();
-        daemon.on(NodeCalls.init(), InitResponse.getDefaultInstance());
+        daemon.on(NodeCalls.init(), "");
         daemon.run("swarm init --external-ca protocol=cfssl,url=https://ca/sign,cacert=" + file("c", PEM));
         var authority = daemon.sent(NodeCalls.init()).getSpec().getExternalCas(0);
         assertThat(authority.getProtocol()).isEqualTo("cfssl");

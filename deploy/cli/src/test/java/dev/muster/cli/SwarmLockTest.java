@@ -3,15 +3,7 @@ package dev.muster.cli;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetClusterResponse;
-import dev.muster.api.GetNodeResponse;
-import dev.muster.api.GetUnlockKeyResponse;
-import dev.muster.api.InitResponse;
-import dev.muster.api.ListNodesResponse;
-import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.UnlockResponse;
 import dev.muster.api.UpdateClusterRequest;
-import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import org.junit.jupiter.api.AutoClose;
@@ -36,14 +28,12 @@ class SwarmLockTest {
     private void aCluster(String spec) {
         daemon.on(
                 ControlCalls.getCluster(),
-                message(
-                        "cluster { meta { version: 3 } spec { " + spec + " } } worker_token: \"WT\"",
-                        GetClusterResponse.class));
-        daemon.on(NodeCalls.nodeInfo(), message("node_id: \"n1\"", NodeInfoResponse.class));
-        daemon.on(ControlCalls.getNode(), message("node { id: \"n1\" }", GetNodeResponse.class));
-        daemon.on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance());
-        daemon.on(ControlCalls.listNodes(), message("nodes { id: \"n1\" }", ListNodesResponse.class));
-        daemon.on(ControlCalls.getUnlockKey(), message("unlock_key: \"" + KEY + "\"", GetUnlockKeyResponse.class));
+                "cluster { meta { version: 3 } spec { " + spec + " } } worker_token: \"WT\"");
+        daemon.on(NodeCalls.nodeInfo(), "node_id: \"n1\"");
+        daemon.on(ControlCalls.getNode(), "node { id: \"n1\" }");
+        daemon.on(ControlCalls.updateCluster(), "");
+        daemon.on(ControlCalls.listNodes(), "nodes { id: \"n1\" }");
+        daemon.on(ControlCalls.getUnlockKey(), "unlock_key: \"" + KEY + "\"");
     }
 
     private UpdateClusterRequest update() {
@@ -53,7 +43,7 @@ class SwarmLockTest {
     @Test
     void initWithAutolockShowsTheKey() {
         aCluster("");
-        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        daemon.on(NodeCalls.init(), "node_id: \"n1\"");
         assertThat(daemon.run("swarm init --autolock").out()).endsWith("USER@HOST'.\n\n" + KEY_TEXT);
         var request = daemon.sent(NodeCalls.init());
         assertThat(request.getAutolock()).isTrue();
@@ -63,7 +53,7 @@ class SwarmLockTest {
     @Test
     void aRecoveryWithAutolockShowsTheKey() {
         aCluster("");
-        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        daemon.on(NodeCalls.init(), "node_id: \"n1\"");
         assertThat(daemon.run("swarm init --force-new-cluster --autolock").out())
                 .endsWith(KEY_TEXT);
     }
@@ -71,10 +61,10 @@ class SwarmLockTest {
     @Test
     void aForcedClusterTakesAddressPoolsOnlyOnANodeThatIsInNoSwarm() {
         aCluster("");
-        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        daemon.on(NodeCalls.init(), "node_id: \"n1\"");
         String line = "swarm init --force-new-cluster --default-addr-pool 10.9.0.0/16";
         assertThat(daemon.run(line).status()).isZero();
-        daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE", NodeInfoResponse.class));
+        daemon.on(NodeCalls.nodeInfo(), "state: LOCAL_ACTIVE");
         assertThat(daemon.run(line).err()).contains("the cluster keeps its current settings");
     }
 
@@ -132,7 +122,7 @@ class SwarmLockTest {
     @Test
     void withoutAutolockThereIsNoUnlockKey() {
         aCluster("");
-        daemon.on(ControlCalls.getUnlockKey(), GetUnlockKeyResponse.getDefaultInstance());
+        daemon.on(ControlCalls.getUnlockKey(), "");
         assertThat(daemon.run("swarm unlock-key")).isEqualTo(new Run(1, "", "no unlock key is set\n"));
         assertThat(daemon.run("swarm unlock-key --rotate"))
                 .isEqualTo(new Run(1, "", "cannot rotate because autolock is not turned on\n"));
@@ -140,28 +130,28 @@ class SwarmLockTest {
 
     @Test
     void unlockReadsTheKeyAndSaysNothing() {
-        daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_LOCKED", NodeInfoResponse.class));
-        daemon.on(NodeCalls.unlock(), UnlockResponse.getDefaultInstance());
+        daemon.on(NodeCalls.nodeInfo(), "state: LOCAL_LOCKED");
+        daemon.on(NodeCalls.unlock(), "");
         assertThat(daemon.run("swarm unlock", KEY + "\nmore\n")).isEqualTo(new Run(0, "", ""));
         assertThat(daemon.sent(NodeCalls.unlock()).getKey()).isEqualTo(KEY);
     }
 
     @Test
     void unlockSaysWhatIsWrong() {
-        daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
+        daemon.on(NodeCalls.nodeInfo(), "");
         assertThat(daemon.run("swarm unlock", KEY)).isEqualTo(new Run(1, "", "this node is not part of a swarm\n"));
-        daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE", NodeInfoResponse.class));
+        daemon.on(NodeCalls.nodeInfo(), "state: LOCAL_ACTIVE");
         assertThat(daemon.run("swarm unlock", KEY)).isEqualTo(new Run(1, "", "swarm is not locked\n"));
     }
 
     @Test
     void rotationNamesManagersThatStillTakeTheOldKey() {
         aCluster("autolock: true");
-        daemon.on(ControlCalls.listNodes(), message("""
+        daemon.on(ControlCalls.listNodes(), """
             nodes { id: "n1" description { hostname: "a" } manager_status { reachability: REACHABILITY_REACHABLE } }
             nodes { id: "n2" description { hostname: "b" } manager_status { reachability: REACHABILITY_UNREACHABLE } }
             nodes { id: "n3" description { hostname: "c" } }
-            """, ListNodesResponse.class));
+            """);
         assertThat(daemon.run("swarm unlock-key --rotate -q"))
                 .isEqualTo(new Run(
                         0,

@@ -1,11 +1,7 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ListTrustRulesResponse;
-import dev.muster.api.RemoveTrustRuleResponse;
-import dev.muster.api.SetTrustRuleResponse;
 import dev.muster.api.call.TrustCalls;
 import dev.muster.api.image.SigningKeys;
 import java.io.IOException;
@@ -31,7 +27,7 @@ class TrustCommandsTest {
 
     @Test
     void sendsOnlyTheKeysOfFilesAsPeopleSaveThem(@TempDir Path directory) throws IOException {
-        daemon.on(TrustCalls.set(), message(RULE + " warnings: 'old nodes'", SetTrustRuleResponse.class));
+        daemon.on(TrustCalls.set(), RULE + " warnings: 'old nodes'");
         var windows = "\ufeffour key\r\n" + KEY.replace("\n", "\r\n");
         var notepad = Files.writeString(directory.resolve("a"), windows + KEY.strip());
         var powerShell = Files.writeString(directory.resolve("b"), windows, StandardCharsets.UTF_16LE);
@@ -63,8 +59,8 @@ class TrustCommandsTest {
 
     @Test
     void listsAndRemovesRules() {
-        daemon.on(TrustCalls.list(), message("entries { " + RULE + " }", ListTrustRulesResponse.class));
-        daemon.on(TrustCalls.remove(), message("pattern: 'r.com/*'", RemoveTrustRuleResponse.class));
+        daemon.on(TrustCalls.list(), "entries { " + RULE + " }");
+        daemon.on(TrustCalls.remove(), "pattern: 'r.com/*'");
 
         assertThat(daemon.run("registry trust").out())
                 .isEqualToNormalizingWhitespace("PATTERN KEYS SERVICES r.com/* 0123456789ab web");

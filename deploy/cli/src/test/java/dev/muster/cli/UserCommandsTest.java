@@ -1,14 +1,8 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.CreateUserResponse;
-import dev.muster.api.ListUsersResponse;
-import dev.muster.api.RemoveUserResponse;
 import dev.muster.api.RequireSecondFactorResponse;
-import dev.muster.api.ResetSecondFactorResponse;
-import dev.muster.api.UpdateUserResponse;
 import dev.muster.api.call.ControlCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -19,7 +13,7 @@ class UserCommandsTest {
 
     @Test
     void thePasswordComesFromStandardInput() {
-        daemon.on(ControlCalls.createUser(), message("user { name: \"ann\" }", CreateUserResponse.class));
+        daemon.on(ControlCalls.createUser(), "user { name: \"ann\" }");
 
         assertThat(daemon.run("user add --role operator ann", "correct horse battery\n")
                         .out())
@@ -33,10 +27,10 @@ class UserCommandsTest {
 
     @Test
     void listShowsWhoWasHereLast() {
-        daemon.on(ControlCalls.listUsers(), message("""
+        daemon.on(ControlCalls.listUsers(), """
             users { name: "bob" role: "viewer" meta { created_at { seconds: 1772359200 } } }
             users { name: "ann" role: "admin" meta { created_at { seconds: 1772359200 } } last_login { seconds: 1772362800 } }
-            """, ListUsersResponse.class));
+            """);
 
         assertThat(daemon.run("user ls --format {{.Name}}|{{.Role}}|{{.LastLogin}}")
                         .out())
@@ -46,15 +40,15 @@ class UserCommandsTest {
 
     @Test
     void theSecondFactorIsShownRequiredAndReset() {
-        daemon.on(ControlCalls.listUsers(), message("""
+        daemon.on(ControlCalls.listUsers(), """
                     users { name: "ann" second_factor {} } users { name: "bob" } second_factor_required: true
-                    """, ListUsersResponse.class))
+                    """)
                 .on(
                         ControlCalls.requireSecondFactor(),
                         RequireSecondFactorResponse.newBuilder()
                                 .addMissing("bob")
                                 .build())
-                .on(ControlCalls.resetSecondFactor(), ResetSecondFactorResponse.getDefaultInstance());
+                .on(ControlCalls.resetSecondFactor(), "");
 
         assertThat(daemon.run("user ls --format {{.Name}}|{{.SecondFactor}}").out())
                 .isEqualTo("ann|yes\nbob|no\n");
@@ -69,8 +63,7 @@ class UserCommandsTest {
 
     @Test
     void changesNameTheUserThatTheyChange() {
-        daemon.on(ControlCalls.updateUser(), message("user { name: \"ann\" }", UpdateUserResponse.class))
-                .on(ControlCalls.removeUser(), RemoveUserResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateUser(), "user { name: \"ann\" }").on(ControlCalls.removeUser(), "");
 
         assertThat(daemon.run("user role ann admin")).isEqualTo(new Run(0, "ann\n", ""));
         assertThat(daemon.sent(ControlCalls.updateUser()).getRole()).isEqualTo("admin");

@@ -2,10 +2,8 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.GetNodeResponse;
 import dev.muster.api.ListStorageResponse;
 import dev.muster.api.StorageResponse;
-import dev.muster.api.UpdateNodeResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
@@ -80,8 +78,8 @@ class VolumeCommandsTest {
     void aDrainWarnsOfVolumesThatTheDescriptionOfTheNodeLacks() {
         var storage = ListStorageResponse.newBuilder();
         storage.getLeavingBuilder().addDrain("replicas start empty");
-        daemon.on(ControlCalls.getNode(), GetNodeResponse.getDefaultInstance())
-                .on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance())
+        daemon.on(ControlCalls.getNode(), "")
+                .on(ControlCalls.updateNode(), "")
                 .on(StorageCalls.listStorage(), storage.build())
                 .on(
                         StorageCalls.moveNodeVolumes(),

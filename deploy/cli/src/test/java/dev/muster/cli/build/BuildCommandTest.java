@@ -3,9 +3,7 @@ package dev.muster.cli.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.UnshareImageResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.Program;
@@ -15,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,9 @@ class BuildCommandTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private BuildLab lab;
+
     private Path log;
 
     @BeforeEach
@@ -49,11 +49,6 @@ class BuildCommandTest {
                 --metadata-file=*) echo '{"containerimage.digest":"PUSHED"}' >"${word#*=}" ;;
             esac; done
             """.replace("PUSHED", PUSHED));
-    }
-
-    @AfterEach
-    void stop() {
-        lab.close();
     }
 
     @Test
@@ -117,9 +112,7 @@ class BuildCommandTest {
     void aPushDeploysTheRegistrysDigestAndEndsTheSharing() {
         var list = ListSharedImagesResponse.newBuilder();
         list.addEntriesBuilder().addNamesBuilder().setId("r.test/a:1");
-        lab.daemon
-                .on(ImageCalls.listSharedImages(), list.build())
-                .on(ImageCalls.unshareImage(), UnshareImageResponse.getDefaultInstance());
+        lab.daemon.on(ImageCalls.listSharedImages(), list.build()).on(ImageCalls.unshareImage(), "");
 
         lab.ok(
                 "stack deploy --build --push -c - s",
@@ -155,7 +148,7 @@ class BuildCommandTest {
 
     @Test
     void anEarlierLeaderGetsNoMadeUpName() {
-        lab.daemon.on(ControlCalls.applyStack(), ApplyStackResponse.getDefaultInstance());
+        lab.daemon.on(ControlCalls.applyStack(), "");
         assertThat(lab.run("stack deploy -c - s", "services: {a: {build: .}}").err())
                 .contains("older version");
         assertThat(lab.daemon.sent(ControlCalls.applyStack()).getDryRun()).isTrue();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.FindLayersResponse;
-import dev.muster.api.ListServicesResponse;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
@@ -56,7 +55,7 @@ final class BuildLab implements AutoCloseable {
                                 .setControlAvailable(true)
                                 .setArchitecture("x86_64")
                                 .build())
-                .on(ControlCalls.listServices(), ListServicesResponse.getDefaultInstance())
+                .on(ControlCalls.listServices(), "")
                 .answer(ControlCalls.applyStack(), this::apply)
                 .answer(ImageCalls.findLayers(), request -> {
                     var found = FindLayersResponse.newBuilder();

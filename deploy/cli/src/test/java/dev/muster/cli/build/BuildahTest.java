@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +25,7 @@ class BuildahTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private BuildLab lab;
 
     @BeforeEach
@@ -37,11 +38,6 @@ class BuildahTest {
                 "exec unshare -n /usr/bin/buildah --storage-driver vfs --root $STORE --runroot $STORE.run \"$@\"");
         lab.write("base/Dockerfile", "FROM scratch\nCOPY Dockerfile /base\nHEALTHCHECK CMD check");
         lab.write("app/Dockerfile", "ARG BASE\nFROM $BASE\nCOPY Dockerfile /app");
-    }
-
-    @AfterEach
-    void stop() {
-        lab.close();
     }
 
     @Test

@@ -138,7 +138,7 @@ class HostTest {
                         () -> DaemonAddress.parse(host.host(), Optional.empty()),
                         System::nanoTime,
                         Duration.ofMinutes(1))) {
-            host.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
+            host.on(NodeCalls.nodeInfo(), "");
             assertThatThrownBy(() -> Host.join(daemon, request, warnings::add)).hasMessageContaining("Timeout");
             assertThat(warnings).isEmpty();
 

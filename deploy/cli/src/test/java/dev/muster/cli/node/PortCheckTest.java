@@ -6,11 +6,9 @@ import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.NewHost;
 import dev.muster.api.Node;
-import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.PortReport;
 import dev.muster.api.ProbeClusterRequest;
@@ -31,13 +29,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The cluster has the manager node-1 and the worker node-2, and the data path port 4889. */
 class PortCheckTest {
+    @AutoClose
     private final FakeDaemon manager = FakeDaemon.start();
+
+    @AutoClose
     private final FakeDaemon host = FakeDaemon.start();
+
     private final List<Node> nodes = new ArrayList<>(List.of(node(1, "NODE_READY", """
                 role: ROLE_MANAGER manager_status {
                   address: "192.0.2.1:2377" raft_address: "192.0.2.1:2378" reachability: REACHABILITY_REACHABLE }"""), node(2, "NODE_READY", "")));
@@ -48,8 +50,8 @@ class PortCheckTest {
         manager.answer(
                 ControlCalls.listNodes(),
                 _ -> ListNodesResponse.newBuilder().addAllNodes(nodes).build());
-        manager.on(NodeCalls.nodeInfo(), message("cluster { data_path_port: 4889 }", NodeInfoResponse.class));
-        manager.on(ControlCalls.listNetworks(), ListNetworksResponse.getDefaultInstance());
+        manager.on(NodeCalls.nodeInfo(), "cluster { data_path_port: 4889 }");
+        manager.on(ControlCalls.listNetworks(), "");
         manager.answer(ControlCalls.probeNewHost(), request -> {
             var response = ProbeNewHostResponse.newBuilder();
             request.getNodeIdsList()
@@ -57,12 +59,6 @@ class PortCheckTest {
             return response.build();
         });
         hostReports("");
-    }
-
-    @AfterEach
-    void stop() {
-        manager.close();
-        host.close();
     }
 
     private static Node node(int number, String state, String more) {
@@ -145,8 +141,8 @@ class PortCheckTest {
         var found = List.of("4892/udp and 4893/udp do not arrive from node-2, which encrypted networks need");
         assertThat(check(ROLE_WORKER)).isEqualTo(new Findings(List.of(), found));
 
-        manager.on(ControlCalls.listNetworks(), message("""
-            networks { spec { driver { options { key: "encrypted" } } } }""", ListNetworksResponse.class));
+        manager.on(ControlCalls.listNetworks(), """
+            networks { spec { driver { options { key: "encrypted" } } } }""");
         assertThat(check(ROLE_WORKER)).isEqualTo(new Findings(found, List.of()));
     }
 

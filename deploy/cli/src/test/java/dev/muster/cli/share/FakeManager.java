@@ -73,7 +73,7 @@ final class FakeManager implements AutoCloseable {
             layers.put(layer.getDiffId(), layer);
         }
         var response = UploadLayerResponse.newBuilder().setOffset(bytes.size()).build();
-        return unanswered.test(request) ? new byte[0] : FakeDaemon.ok("application/proto", response.toByteArray());
+        return unanswered.test(request) ? new byte[0] : FakeDaemon.ok(response);
     }
 
     private static boolean matches(Blob layer, ByteString bytes) {

@@ -1,11 +1,7 @@
 package dev.muster.cli.share;
 
-import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.PruneSharedImagesResponse;
-import dev.muster.api.UnshareImageResponse;
 import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
@@ -18,8 +14,7 @@ import org.junit.jupiter.api.Test;
 class SharedListTest {
 
     @AutoClose
-    private final FakeDaemon daemon =
-            FakeDaemon.start().on(ImageCalls.listSharedImages(), message("""
+    private final FakeDaemon daemon = FakeDaemon.start().on(ImageCalls.listSharedImages(), """
         managers: 3
         entries { image { id: 'sha256:bbbbbbbbbbbbbb' holders: 'a' } kept_for: 'web' }
         entries { image { id: 'sha256:cccccccccccccc' } names { id: 'r.com/db:2' } }
@@ -31,7 +26,7 @@ class SharedListTest {
           names { id: 'docker.io/library/app:1' shared_at { seconds: 1772359200 } shared_by: 'ci' }
           services: ['api', 'web'] copies: 2
         }
-        """, ListSharedImagesResponse.class));
+        """);
 
     @Test
     void showsNamesThenImagesThatAreKeptForRollbacks() {
@@ -75,7 +70,7 @@ class SharedListTest {
 
     @Test
     void unsharingNamesTheServicesThatKeepTheImage() {
-        daemon.on(ImageCalls.unshareImage(), message("services: 'web'", UnshareImageResponse.class));
+        daemon.on(ImageCalls.unshareImage(), "services: 'web'");
 
         assertThat(daemon.run("image unshare app"))
                 .isEqualTo(new Run(
@@ -88,9 +83,7 @@ class SharedListTest {
 
     @Test
     void prunesAfterAQuestion() {
-        daemon.on(
-                ImageCalls.pruneSharedImages(),
-                message("digests: 'sha256:d' bytes: 2000 busy: 1", PruneSharedImagesResponse.class));
+        daemon.on(ImageCalls.pruneSharedImages(), "digests: 'sha256:d' bytes: 2000 busy: 1");
         assertThat(daemon.run("image prune --shared", "n\n").status()).isEqualTo(1);
         assertThat(daemon.run("image prune --shared -af").err()).contains("cannot be combined");
         assertThat(daemon.requests()).isEmpty();

@@ -14,7 +14,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.muster.api.Blob;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
-import dev.muster.api.UploadLayerResponse;
 import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
@@ -139,7 +138,7 @@ class SharingTest {
 
     @Test
     void givesUpOnAManagerThatKeepsNothing() throws IOException {
-        manager.daemon.on(ImageCalls.uploadLayer(), UploadLayerResponse.getDefaultInstance());
+        manager.daemon.on(ImageCalls.uploadLayer(), "");
         assertThat(refusal(saved("app:1", ONE))).contains("did not keep what was sent");
     }
 
@@ -152,10 +151,7 @@ class SharingTest {
                     : "image { holders: 'a' } pending: true";
             return calls.incrementAndGet() == 2
                     ? FakeDaemon.refusal(503, "unavailable", "no leader")
-                    : FakeDaemon.ok(
-                            "application/proto",
-                            message(answer + " managers: 3", ShareImageResponse.class)
-                                    .toByteArray());
+                    : FakeDaemon.ok(message(answer + " managers: 3", ShareImageResponse.class));
         });
 
         Run run = share(saved("app:1", ONE));
