@@ -3,11 +3,9 @@ package dev.muster.cli.service;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.api.call.ControlCalls;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.service.Replicas;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
@@ -99,11 +97,7 @@ final class ServiceScale {
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        var response = invocation.call(
-                ControlCalls.updateService(),
-                request.toBuilder().setShowsConsequences(true).build());
-        ConsequenceLines.warn(invocation, response.getConsequencesList());
-        response.getWarningsList().forEach(invocation::warn);
+        ServiceUpdateCommand.send(invocation, request);
         return service;
     }
 }

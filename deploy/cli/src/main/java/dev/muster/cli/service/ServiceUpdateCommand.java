@@ -137,7 +137,7 @@ final class ServiceUpdateCommand {
     }
 
     /** Sends the update, and returns the updated service. */
-    private static Service send(Invocation invocation, UpdateServiceRequest request) {
+    static Service send(Invocation invocation, UpdateServiceRequest request) {
         var response = invocation.call(
                 ControlCalls.updateService(),
                 request.toBuilder().setShowsConsequences(true).build());
