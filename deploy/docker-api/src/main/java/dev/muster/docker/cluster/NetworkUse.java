@@ -1,5 +1,6 @@
 package dev.muster.docker.cluster;
 
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
@@ -45,18 +46,14 @@ record NetworkUse(Network network, List<Node> nodes) {
         Json used = Json.object();
         services.stream()
                 .filter(service -> byService.containsKey(service.getId()))
-                .sorted(Comparator.comparing(NetworkUse::name))
+                .sorted(Comparator.comparing(Names::of))
                 .forEach(service -> used.put(
-                        name(service),
+                        Names.of(service),
                         service(
                                 service,
                                 byService.getOrDefault(service.getId(), List.of()),
                                 task -> hosts.getOrDefault(task.getNodeId(), ""))));
         return json.put("Services", used);
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 
     private Json service(Service service, List<Task> tasks, Function<Task, String> host) {
@@ -90,7 +87,7 @@ record NetworkUse(Network network, List<Node> nodes) {
 
     private static String taskName(Service service, Task task) {
         var place = task.getSlot() == 0 ? task.getNodeId() : Long.toUnsignedString(task.getSlot());
-        return name(service) + "." + place + "." + task.getId();
+        return Names.of(service) + "." + place + "." + task.getId();
     }
 
     private static String port(PortConfig port) {
