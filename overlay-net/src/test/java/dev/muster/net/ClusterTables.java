@@ -12,6 +12,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.net.sandbox.SandboxSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -198,5 +199,10 @@ public final class ClusterTables {
     void down(String node) {
         peers.computeIfPresent(
                 "ingress/" + node, (_, peer) -> peer.toBuilder().setDown(true).build());
+    }
+
+    /** A sandbox in one network, named by its id, without egress or DNS settings. */
+    static SandboxSpec sandbox(String id, NetworkAttachment attachment, List<PortConfig> hostPorts) {
+        return new SandboxSpec(id, id, List.of(attachment), hostPorts, List.of(), List.of(), List.of(), false);
     }
 }

@@ -7,7 +7,6 @@ import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
-import dev.muster.net.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -121,15 +120,8 @@ final class LifeKernelTest {
         assertThat(ThreeHosts.answers(client, "10.0.1.100", 8080)).containsExactly("web1 10.0.1.20", "web2 10.0.1.20");
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.1", 80)).hasSize(2);
         assertThat(address(client, "web")).isEqualTo("10.0.1.100");
-        var again = overlay.attach(new SandboxSpec(
-                "client1",
-                "client1",
-                List.of(ClusterTables.attachment("front", "10.0.1.20/24")),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                false));
+        var again = overlay.attach(
+                ClusterTables.sandbox("client1", ClusterTables.attachment("front", "10.0.1.20/24"), List.of()));
         assertThat(again.resolvConf())
                 .containsExactly("nameserver 127.0.0.11", "search corp.example", "options attempts:5 ndots:0");
         assertThat(kept.ask()).isEqualTo("web2 10.0.1.20");
@@ -223,25 +215,11 @@ final class LifeKernelTest {
     void aSandboxThatCannotBeMadeLeavesNothing() {
         var overlay = cluster.overlays.get("a");
         var before = Lab.links(cluster.hosts.get("a"));
-        assertThatThrownBy(() -> overlay.attach(new SandboxSpec(
-                        "x",
-                        "x",
-                        List.of(ClusterTables.attachment("front", "10.9.9.9/24")),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false)))
+        assertThatThrownBy(() -> overlay.attach(
+                        ClusterTables.sandbox("x", ClusterTables.attachment("front", "10.9.9.9/24"), List.of())))
                 .hasMessageContaining("10.9.9.9/24 is not in the subnet of network front-name");
-        assertThatThrownBy(() -> overlay.attach(new SandboxSpec(
-                        "x",
-                        "x",
-                        List.of(ClusterTables.attachment("elsewhere", "10.0.9.9/24")),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false)))
+        assertThatThrownBy(() -> overlay.attach(
+                        ClusterTables.sandbox("x", ClusterTables.attachment("elsewhere", "10.0.9.9/24"), List.of())))
                 .hasMessageContaining("network elsewhere");
         assertThat(overlay.sandboxes()).containsExactly("web1");
         assertThat(Lab.links(cluster.hosts.get("a"))).isEqualTo(before);
@@ -279,15 +257,7 @@ final class LifeKernelTest {
                 try {
                     for (int i = first; i < first + 5; i++) {
                         var attachment = ClusterTables.attachment("front", ThreeHosts.address("front", 50 + i));
-                        overlay.attach(new SandboxSpec(
-                                "p" + i,
-                                "p" + i,
-                                List.of(attachment),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                false));
+                        overlay.attach(ClusterTables.sandbox("p" + i, attachment, List.of()));
                         if (i % 2 == 0) {
                             overlay.detach("p" + i);
                         }

@@ -15,7 +15,6 @@ import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.net.sandbox.Sandbox;
-import dev.muster.net.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -68,15 +67,7 @@ final class PortsKernelTest {
         cluster.program();
         var two = cluster.overlays
                 .get("a")
-                .attach(new SandboxSpec(
-                        "two",
-                        "two",
-                        List.of(ClusterTables.attachment("front", "10.0.1.22/24")),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false));
+                .attach(ClusterTables.sandbox("two", ClusterTables.attachment("front", "10.0.1.22/24"), List.of()));
         cluster.traffic.serveTcp(cluster.enter(two), 7000, "two");
         assertThat(Traffic.ask(one, "10.0.1.22", 7000)).isEqualTo("two 10.0.1.21");
         assertThat(Traffic.ask(one, two.egressAddress().orElseThrow(), 7000)).doesNotContain("two");
@@ -330,15 +321,8 @@ final class PortsKernelTest {
         cluster.program();
         return cluster.overlays
                 .get("a")
-                .attach(new SandboxSpec(
-                        id,
-                        id,
-                        List.of(ClusterTables.attachment("front", ThreeHosts.address("front", address))),
-                        ports,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        false));
+                .attach(ClusterTables.sandbox(
+                        id, ClusterTables.attachment("front", ThreeHosts.address("front", address)), ports));
     }
 
     private static PortConfig hostPort(int published, int target) {

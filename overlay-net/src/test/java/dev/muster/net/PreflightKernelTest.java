@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Tag("kernel")
 final class PreflightKernelTest {
+    @AutoClose
     private Lab lab;
+
     private NetworkNamespace host;
 
     @BeforeEach
@@ -36,13 +38,6 @@ final class PreflightKernelTest {
         lab = Lab.open();
         host = lab.host("a", "10.88.0.1");
         Files.writeString(lab.directory().resolve("resolv.conf"), "nameserver 192.0.2.1\n");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (lab != null) {
-            lab.close();
-        }
     }
 
     private OverlayConfig config(String address, String egress) {

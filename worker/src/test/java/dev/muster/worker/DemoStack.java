@@ -90,17 +90,12 @@ final class DemoStack {
     }
 
     static AssignedTask on(AssignedTask task, String address) {
-        return new AssignedTask(
+        return TaskLab.withTask(
+                task,
                 task.task().toBuilder()
                         .addNetworks(NetworkAttachment.newBuilder()
                                 .setNetworkId("net1")
-                                .setAddress(address))
-                        .build(),
-                task.revision(),
-                task.secrets(),
-                task.configs(),
-                task.networks(),
-                task.defaultLogDriver());
+                                .setAddress(address)));
     }
 
     /** The service's task of that number, with address 10.77.0.(10 + number). */

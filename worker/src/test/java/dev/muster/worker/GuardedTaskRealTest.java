@@ -229,13 +229,8 @@ class GuardedTaskRealTest {
                 .setId("service1." + slot)
                 .putServiceLabels(FailoverLabel.LABEL.key(), "5m")
                 .build();
-        return new AssignedTask(
-                plain.task().toBuilder().setRevision(slot).build(),
-                Optional.of(revision),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver());
+        return TaskLab.withTask(
+                TaskLab.withRevision(plain, revision), plain.task().toBuilder().setRevision(slot));
     }
 
     /** With a list that has the number of the next assignment. */
@@ -258,13 +253,7 @@ class GuardedTaskRealTest {
     }
 
     private static AssignedTask with(AssignedTask task, Task.Builder changed) {
-        return new AssignedTask(
-                changed.build(),
-                task.revision(),
-                task.secrets(),
-                task.configs(),
-                task.networks(),
-                task.defaultLogDriver());
+        return TaskLab.withTask(task, changed);
     }
 
     private void assign(AssignedTask... tasks) {

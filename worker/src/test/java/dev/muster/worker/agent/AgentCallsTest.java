@@ -32,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,18 +51,15 @@ class AgentCallsTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private AgentLab node;
+
     private FakeManager manager;
 
     @BeforeEach
     void start() throws Exception {
         node = new AgentLab(directory);
         manager = node.manager();
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
     }
 
     private <O> Conversation<Empty, O> call(String name, MessageLite request, Parser<O> outputs) throws Exception {

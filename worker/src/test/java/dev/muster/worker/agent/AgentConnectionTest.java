@@ -2,11 +2,8 @@ package dev.muster.worker.agent;
 
 import static dev.muster.api.TaskState.TASK_RUNNING;
 import static dev.muster.worker.agent.AgentLab.awaitSession;
-import static dev.muster.worker.agent.AgentLab.awaitState;
 import static dev.muster.worker.agent.AgentLab.complete;
-import static dev.muster.worker.agent.AgentLab.revision;
-import static dev.muster.worker.agent.AgentLab.task;
-import static dev.muster.worker.agent.AgentLab.web;
+import static dev.muster.worker.agent.AgentLab.runWeb;
 import static dev.muster.worker.task.TaskLab.await;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +33,7 @@ class AgentConnectionTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private AgentLab node;
 
     @BeforeEach
@@ -43,19 +41,11 @@ class AgentConnectionTest {
         node = new AgentLab(directory);
     }
 
-    @AfterEach
-    void close() {
-        node.close();
-    }
-
     @Test
     void dropsTheWordOfALeadershipThatIsOver() throws Exception {
         var old = node.manager();
-        var current = node.manager();
-        node.connect(current.address());
-        awaitSession(current);
-        current.assign(complete(5, 1, task(web(1)), revision(web(1))).build());
-        awaitState(current, 1, TASK_RUNNING);
+        var current = node.connectedManager();
+        runWeb(current, 5);
         node.agent.disconnect();
 
         node.connect(old.address());
@@ -120,11 +110,8 @@ class AgentConnectionTest {
 
     @Test
     void remembersTheLeadershipAcrossRestarts() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(5, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 5);
         node.agent.close();
         manager.dropSession();
         node.restart();
@@ -158,9 +145,7 @@ class AgentConnectionTest {
 
     @Test
     void aDaemonStopsAlthoughNoManagerAnswers() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.close();
         node.agent.disconnectForRestart();
         assertThat(node.agent.connected()).isFalse();
@@ -220,11 +205,8 @@ class AgentConnectionTest {
     @ParameterizedTest
     @EnumSource(names = {"NOT_FOUND", "ALREADY_EXISTS"})
     void aRemovedNodeOrACloneEndsItsTasksForGood(Status.Code code) throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(5, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 5);
         manager.refusal = Optional.of(code.toStatus());
 
         manager.dropSession();
@@ -237,11 +219,8 @@ class AgentConnectionTest {
 
     @Test
     void aCertificateThatIsRefusedEndsNoTask() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(5, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 5);
         manager.refusal = Optional.of(Status.UNAUTHENTICATED.withDescription("certificate has expired"));
 
         manager.dropSession();
@@ -254,9 +233,7 @@ class AgentConnectionTest {
 
     @Test
     void aForgottenSessionIsNoRefusal() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
 
         manager.dropSession();
 
@@ -279,9 +256,7 @@ class AgentConnectionTest {
 
     @Test
     void describesTheNodeAnewWhenItHasChanged() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
 
         node.description = node.description.toBuilder().setHostname("renamed").build();
 
@@ -309,9 +284,7 @@ class AgentConnectionTest {
     /** Between a heartbeat and the next, the manager expects that one by the period that it knew at the first. */
     @Test
     void aLongerPeriodCountsFromTheNextHeartbeatOn() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.beforeDescribed = () -> {
             int heard = node.heard.nodes.size();
             manager.tell(manager.message().setHeartbeatPeriod(Durations.of(Duration.ofMinutes(1))));
@@ -327,9 +300,7 @@ class AgentConnectionTest {
 
     @Test
     void aShorterPeriodEndsTheWaitForTheNextHeartbeat() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.period = Duration.ofHours(1);
         manager.tell(manager.message());
         await("the long period", () -> manager.answeredPeriod.equals(manager.period));
@@ -343,9 +314,7 @@ class AgentConnectionTest {
 
     @Test
     void passesOnWhatTheManagerSaysOfNodeAndRoot() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
 
         manager.tell(manager.message().setRootCaPem(ByteString.copyFromUtf8("pem")));
 
@@ -358,11 +327,8 @@ class AgentConnectionTest {
 
     @Test
     void disconnectingEndsTheSessionAndLeavesContainers() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 1);
 
         node.agent.disconnect();
 

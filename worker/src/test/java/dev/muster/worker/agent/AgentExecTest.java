@@ -1,12 +1,7 @@
 package dev.muster.worker.agent;
 
-import static dev.muster.api.TaskState.TASK_RUNNING;
 import static dev.muster.worker.agent.AgentLab.awaitSession;
-import static dev.muster.worker.agent.AgentLab.awaitState;
-import static dev.muster.worker.agent.AgentLab.complete;
-import static dev.muster.worker.agent.AgentLab.revision;
-import static dev.muster.worker.agent.AgentLab.task;
-import static dev.muster.worker.agent.AgentLab.web;
+import static dev.muster.worker.agent.AgentLab.runWeb;
 import static dev.muster.worker.task.TaskLab.await;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +49,10 @@ class AgentExecTest {
     boolean hasChannel;
 
     private StreamObserver<CallAnnouncement> announcements;
+
+    @AutoClose
     private AgentLab node;
+
     private FakeManager manager;
 
     @BeforeEach
@@ -67,13 +65,7 @@ class AgentExecTest {
         announcements = manager.listeners.take();
         awaitSession(manager);
         await("subscriptions", manager::hasSubscriptions);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
+        runWeb(manager, 1);
     }
 
     private void announce(boolean cancel) {

@@ -148,6 +148,20 @@ final class AgentLab implements AutoCloseable {
                 heard);
     }
 
+    /** A new manager, with which the agent has a session. */
+    FakeManager connectedManager() throws Exception {
+        var manager = manager();
+        connect(manager.address());
+        awaitSession(manager);
+        return manager;
+    }
+
+    /** Assigns the task {@code web(1)} alone, in this term, and waits until it runs. */
+    static void runWeb(FakeManager manager, long term) {
+        manager.assign(complete(term, 1, task(web(1)), revision(web(1))).build());
+        awaitState(manager, 1, TASK_RUNNING);
+    }
+
     static void awaitSession(FakeManager manager) {
         await("session", manager::hasAssignments);
     }

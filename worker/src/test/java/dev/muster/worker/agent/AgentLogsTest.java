@@ -2,11 +2,11 @@ package dev.muster.worker.agent;
 
 import static dev.muster.api.TaskState.TASK_REJECTED;
 import static dev.muster.api.TaskState.TASK_RUNNING;
-import static dev.muster.worker.agent.AgentLab.awaitSession;
 import static dev.muster.worker.agent.AgentLab.awaitState;
 import static dev.muster.worker.agent.AgentLab.complete;
 import static dev.muster.worker.agent.AgentLab.incremental;
 import static dev.muster.worker.agent.AgentLab.revision;
+import static dev.muster.worker.agent.AgentLab.runWeb;
 import static dev.muster.worker.agent.AgentLab.task;
 import static dev.muster.worker.agent.AgentLab.web;
 import static dev.muster.worker.task.TaskLab.await;
@@ -28,7 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +42,7 @@ class AgentLogsTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private AgentLab node;
 
     @BeforeEach
@@ -49,19 +50,11 @@ class AgentLogsTest {
         node = new AgentLab(directory);
     }
 
-    @AfterEach
-    void close() {
-        node.close();
-    }
-
     @Test
     void sendsLogsOfMatchingTasksAndFollowsNewOnes() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        runWeb(manager, 1);
         node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDOUT, "one\n");
         node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDERR, "unwanted\n");
         var selector = LogSelector.newBuilder().addServiceIds("service1");
@@ -86,12 +79,9 @@ class AgentLogsTest {
 
     @Test
     void endsASubscriptionThatDoesNotFollow() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        runWeb(manager, 1);
         for (int i = 0; i < 5000; i++) {
             node.lab.logs.write(
                     ContainerIds.of(id(1)), LogStream.LOG_STDOUT, "line " + i + " " + "x".repeat(100) + "\n");
@@ -115,9 +105,7 @@ class AgentLogsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void mergesTheTasksByTimeAndJoinsLongLines(boolean follow) throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
         manager.assign(
                 complete(1, 1, task(web(1)), task(web(2)), revision(web(1))).build());
@@ -151,9 +139,7 @@ class AgentLogsTest {
 
     @Test
     void linesCarryWhatTheOptionsOfTheLogName() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
         var log = Driver.newBuilder()
                 .putOptions("labels", "tier,com.docker.swarm.service.name,absent")
@@ -191,9 +177,7 @@ class AgentLogsTest {
 
     @Test
     void saysWhyATaskNeverStarted() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
         var task = TaskLab.task(
                 1, TASK_RUNNING, container().setStopSignal("SIGFOO").build());
@@ -229,12 +213,9 @@ class AgentLogsTest {
 
     @Test
     void saysWhyASearchCannotBe() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         await("subscriptions", manager::hasSubscriptions);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        runWeb(manager, 1);
 
         manager.subscribe(SubscriptionMessage.newBuilder()
                 .setId("s1")

@@ -11,6 +11,7 @@ import static dev.muster.worker.agent.AgentLab.incremental;
 import static dev.muster.worker.agent.AgentLab.network;
 import static dev.muster.worker.agent.AgentLab.remove;
 import static dev.muster.worker.agent.AgentLab.revision;
+import static dev.muster.worker.agent.AgentLab.runWeb;
 import static dev.muster.worker.agent.AgentLab.set;
 import static dev.muster.worker.agent.AgentLab.task;
 import static dev.muster.worker.agent.AgentLab.web;
@@ -35,7 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,7 @@ class AgentTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private AgentLab node;
 
     @BeforeEach
@@ -56,16 +58,9 @@ class AgentTest {
         node = new AgentLab(directory);
     }
 
-    @AfterEach
-    void close() {
-        node.close();
-    }
-
     @Test
     void runsWhatTheManagerAssignsAndReportsIt() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         assertThat(manager.sessions.getFirst().getDescription()).isEqualTo(node.description);
 
         manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
@@ -95,9 +90,7 @@ class AgentTest {
                 .setDigest("sha256:" + "a".repeat(64))
                 .setSize(7)
                 .build();
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.assign(complete(1, 1, AgentLab.set(Assignment.newBuilder().setSharedImage(image)))
                 .build());
         await("acknowledged", () -> manager.acknowledged.contains(generation(1, 1)));
@@ -112,9 +105,7 @@ class AgentTest {
 
     @Test
     void actsOnlyOnWholeSets() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
 
         manager.assign(complete(1, 1, task(web(1))).setMore(true).build());
         manager.assign(complete(1, 2, revision(web(1))).setMore(true).build());
@@ -129,9 +120,7 @@ class AgentTest {
 
     @Test
     void changesAndRemovalsFollowTheWhole() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.assign(
                 complete(1, 1, task(web(1)), task(web(2)), revision(web(1))).build());
         awaitState(manager, 1, TASK_RUNNING);
@@ -148,9 +137,7 @@ class AgentTest {
 
     @Test
     void aChangeOfPurposeLeavesTheContainerAlone() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         int number = 0;
         for (var purpose :
                 List.of(Task.Purpose.CANARY, Task.Purpose.REPLICA, Task.Purpose.STANDBY, Task.Purpose.REPLICA)) {
@@ -172,9 +159,7 @@ class AgentTest {
 
     @Test
     void acknowledgesOnlyWhenTheNetworksAreInForce() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         node.lab.network.refuse(Optional.of(OverlayException.temporary("nft is away")));
 
         manager.assign(complete(1, 1, network("net1"), endpoint("net1", "t9", true), task(web(1)), revision(web(1)))
@@ -194,9 +179,7 @@ class AgentTest {
 
     @Test
     void losesNoStatusWhileTheManagerFailsOrIsGone() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.failingStatusCalls.set(2);
         manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
         await("second session", () -> manager.sessions.size() >= 3);
@@ -216,11 +199,8 @@ class AgentTest {
 
     @Test
     void tellsAManagerThatKnowsLessWhatIsSo() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 1);
 
         manager.statuses.clear();
         manager.dropSession();
@@ -233,9 +213,7 @@ class AgentTest {
 
     @Test
     void sendsOneNewestStatusPerTaskWhileACallIsUnderWay() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         var changes = new ArrayList<AssignmentChange>();
         changes.add(revision(web(1)));
         for (int i = 1; i <= 40; i++) {
@@ -271,9 +249,7 @@ class AgentTest {
                 "prepared",
                 () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_READY);
 
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         assertThat(node.agent.controllers().status(id(1)).orElseThrow().getState())
                 .isEqualTo(TaskState.TASK_READY);
         manager.assign(complete(1, 2, task(wanted), revision(wanted)).build());
@@ -282,9 +258,7 @@ class AgentTest {
 
     @Test
     void aRestartedAgentTakesUpContainersAndNetworksWithoutManagers() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.assign(complete(1, 1, network("net1"), endpoint("net1", "t9", true), task(web(1)), revision(web(1)))
                 .build());
         awaitState(manager, 1, TASK_RUNNING);
@@ -309,17 +283,12 @@ class AgentTest {
     @CsvSource({"LISTENING_AWAITED,''", "LISTENING_OPEN,the log server does not respond"})
     void aRestartedAgentReportsWhatChangedWhileItsTaskKeptRunning(Listening listening, String warning)
             throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
-        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
-        awaitState(manager, 1, TASK_RUNNING);
+        var manager = node.connectedManager();
+        runWeb(manager, 1);
         await("acknowledged", () -> !manager.acknowledged.isEmpty());
         node.restart();
 
-        var next = node.manager();
-        node.connect(next.address());
-        awaitSession(next);
+        var next = node.connectedManager();
         var outdated = web(1).task().toBuilder();
         outdated.getStatusBuilder()
                 .setState(TASK_RUNNING)
@@ -336,9 +305,7 @@ class AgentTest {
 
     @Test
     void removesContainersThatTheManagersDoNotKnow() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         manager.assign(
                 complete(1, 1, task(web(1)), task(web(2)), revision(web(1))).build());
         awaitState(manager, 1, TASK_RUNNING);
@@ -362,9 +329,7 @@ class AgentTest {
 
     @Test
     void neverStartsATaskThatEndedForTheManagers() throws Exception {
-        var manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        var manager = node.connectedManager();
         var ended = web(1).task().toBuilder();
         ended.getStatusBuilder().setState(TaskState.TASK_FAILED);
         Task task = ended.build();

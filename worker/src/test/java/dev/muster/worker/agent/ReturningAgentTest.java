@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,23 +40,18 @@ class ReturningAgentTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private AgentLab node;
+
     private FakeManager manager;
 
     @BeforeEach
     void open() throws Exception {
         node = new AgentLab(directory);
-        manager = node.manager();
-        node.connect(manager.address());
-        awaitSession(manager);
+        manager = node.connectedManager();
         assertThat(manager.known).containsExactly(List.of());
         manager.assign(complete(1, 1, network("net1"), NINE).build());
         awaitInForce(1, 1);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
     }
 
     @Test

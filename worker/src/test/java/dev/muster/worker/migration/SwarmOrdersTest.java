@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,18 +30,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("kernel")
 class SwarmOrdersTest {
     private static final String REPLICATED = "{\"Replicated\": {\"Replicas\": 2}}";
+
+    @AutoClose
     private DockerLab lab;
+
     private String stored = "";
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         lab = new DockerLab(directory, "");
         store(REPLICATED);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        lab.close();
     }
 
     private void store(String mode) throws IOException {

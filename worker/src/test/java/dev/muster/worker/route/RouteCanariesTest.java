@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Canaries under a real HAProxy. Tasks 2 and 3 are stable. */
 @Tag("kernel")
 class RouteCanariesTest {
+    @AutoClose
     private ProxyLab lab;
 
     @BeforeEach
@@ -34,11 +35,6 @@ class RouteCanariesTest {
         lab.add(lab.route("a.test", "web").setSticky(true));
         lab.add(lab.route("next.test", "web").setSticky(true).setPreview(true).setWeight(0));
         lab.reload();
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        lab.close();
     }
 
     private void canary(int number, int run, int percent) {

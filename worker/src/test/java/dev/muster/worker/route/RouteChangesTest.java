@@ -7,7 +7,6 @@ import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
 import dev.muster.metrics.Families;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tasks, weights, certificates and routes that change under a running HAProxy. */
 @Tag("kernel")
 class RouteChangesTest {
+    @AutoClose
     private ProxyLab lab;
 
     @BeforeEach
@@ -32,11 +32,6 @@ class RouteChangesTest {
         lab = new ProxyLab(directory);
         lab.task(2, "web");
         lab.add(lab.route("a.test", "web"));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        lab.close();
     }
 
     @Test

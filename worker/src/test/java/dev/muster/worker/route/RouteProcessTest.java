@@ -8,7 +8,6 @@ import dev.muster.host.SearchPath;
 import dev.muster.host.TestPorts;
 import dev.muster.host.Tool;
 import dev.muster.worker.mount.Mounts;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -22,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The life of HAProxy's process. */
 @Tag("kernel")
 class RouteProcessTest {
+    @AutoClose
     private ProxyLab lab;
 
     @BeforeEach
@@ -38,11 +38,6 @@ class RouteProcessTest {
         lab = new ProxyLab(directory);
         lab.task(2, "web");
         lab.add(lab.route("a.test", "web"));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        lab.close();
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.security.cert.Certificate;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +27,7 @@ class RouteProtocolsTest {
     private static final String HEALTH = "10.0.0.1/.well-known/muster/health";
     private static final String BALANCER = "127.0.0.60";
 
+    @AutoClose
     private ProxyLab lab;
 
     @BeforeEach
@@ -36,11 +37,6 @@ class RouteProtocolsTest {
         lab.add(lab.route("a.test", "web").addAllow("192.0.2.7/32"));
         lab.add(lab.route("tls.test", "web").setTls(Route.Tls.INTERNAL));
         lab.certify("tls.test");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        lab.close();
     }
 
     @Test

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RouteRequestsTest {
     private static final String TRUSTED = "127.0.0.50";
     private static final String HASH = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a";
+
+    @AutoClose
     private static ProxyLab lab;
 
     @BeforeAll
@@ -76,11 +78,6 @@ class RouteRequestsTest {
             lab.certify(host);
         }
         lab.reload();
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        lab.close();
     }
 
     @ParameterizedTest

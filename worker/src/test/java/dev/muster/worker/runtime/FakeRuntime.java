@@ -5,6 +5,7 @@ import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -56,7 +57,6 @@ public final class FakeRuntime implements ContainerRuntime {
     private Commands commands = (id, plan) -> FakeProgram.run(plan);
     private int nextPid = 1000;
     private volatile Duration maxCommandWait = Duration.ofDays(1);
-    private java.nio.file.Path files = java.nio.file.Path.of("nowhere");
 
     public FakeRuntime(InstantSource clock) {
         this.clock = clock;
@@ -347,14 +347,9 @@ public final class FakeRuntime implements ContainerRuntime {
         });
     }
 
-    /** Where a test lays out what a container has written, in {@code written}, and its image, in {@code image}. */
-    public void keepFilesIn(java.nio.file.Path directory) {
-        locked(() -> files = directory);
-    }
-
     @Override
     public ContainerDisk disk(String containerId) {
-        return locked(() -> new ContainerDisk(files.resolve("written"), List.of(files.resolve("image"))));
+        return new ContainerDisk(Path.of("nowhere/written"), List.of(Path.of("nowhere/image")));
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InstallerTest {
     private static final StorageWork INSTALL =
             work("db", "log").setInstall(InstallWork.getDefaultInstance()).build();
+
+    @AutoClose
     private StorageLab node;
+
     private StorageLayout layout;
 
     @BeforeEach
@@ -48,11 +51,6 @@ class InstallerTest {
             mkdir -p .storage/incoming/op1 .storage/aside/9-1; cp -a db log .storage/incoming/op1
             for file in .storage/incoming/op1/*/_data/file; do echo new >$file; done
             """);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private String contents() {

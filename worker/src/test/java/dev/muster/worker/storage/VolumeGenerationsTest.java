@@ -18,11 +18,9 @@ import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
 import dev.muster.worker.volume.NodeVolumes;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,13 +160,7 @@ class VolumeGenerationsTest {
                 Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("db").setTarget("/data");
         var plain = TaskLab.task(
                 1, task.getDesiredState(), TaskLab.container().addMounts(mount).build());
-        home.controllers.assign(new AssignedTask(
-                plain.task().toBuilder().mergeFrom(task.build()).build(),
-                plain.revision(),
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                plain.defaultLogDriver()));
+        home.controllers.assign(TaskLab.withTask(plain, plain.task().toBuilder().mergeFrom(task.build())));
     }
 
     private TaskStatus status() {

@@ -25,7 +25,6 @@ public final class FakeLogs implements ContainerLogs {
     private static final class Log {
         final Map<String, String> attributes;
         final List<LogLine> lines = new ArrayList<>();
-        boolean ended;
 
         Log(Map<String, String> attributes) {
             this.attributes = attributes;
@@ -47,16 +46,6 @@ public final class FakeLogs implements ContainerLogs {
             var log = logs.get(containerId);
             log.lines.add(
                     new LogLine(time, stream, ByteString.copyFromUtf8(text), log.attributes, 0, LogLine.Role.NONE));
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    public void end(String containerId) {
-        lock.lock();
-        try {
-            logs.get(containerId).ended = true;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -115,7 +104,7 @@ public final class FakeLogs implements ContainerLogs {
                     caughtUp = true;
                     sink.caughtUp();
                 }
-                while (query.follow() && !log.ended && next >= log.lines.size()) {
+                while (query.follow() && next >= log.lines.size()) {
                     changed.await();
                 }
                 if (next >= log.lines.size()) {

@@ -32,8 +32,6 @@ public final class FakeNetwork implements SandboxNetwork {
     private volatile LeaseTables leases = LeaseTables.NONE;
     private volatile Runnable afterProgram = () -> {};
     private volatile Optional<OverlayException> refusal = Optional.empty();
-    private volatile Set<Integer> reserved = Set.of();
-    private volatile Set<InetSocketAddress> closed = Set.of();
     private volatile BiConsumer<String, String> lost = (id, why) -> {};
 
     public Map<String, SandboxSpec> attached() {
@@ -142,24 +140,10 @@ public final class FakeNetwork implements SandboxNetwork {
     public void admit(List<Integer> tcpPorts) {}
 
     @Override
-    public void reserve(Set<Integer> tcpPorts) {
-        reserved = Set.copyOf(tcpPorts);
-    }
-
-    /** What was reserved last. */
-    public Set<Integer> reserved() {
-        return reserved;
-    }
+    public void reserve(Set<Integer> tcpPorts) {}
 
     @Override
-    public void closeToContainers(Set<InetSocketAddress> endpoints) {
-        closed = Set.copyOf(endpoints);
-    }
-
-    /** What no container reaches. */
-    public Set<InetSocketAddress> closed() {
-        return closed;
-    }
+    public void closeToContainers(Set<InetSocketAddress> endpoints) {}
 
     @Override
     public void whenLost(BiConsumer<String, String> listener) {

@@ -15,7 +15,7 @@ import dev.muster.worker.runtime.ExecResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,28 +29,16 @@ class KeptUnhealthyTest {
 
     private final AtomicInteger exitCode = new AtomicInteger(1);
     private final AtomicInteger checks = new AtomicInteger();
+
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
+        lab = new TaskLab(directory).withNetworks().withControllers();
         lab.runtime.answerCommands(
                 (_, _) -> new ExecResult.Ended(exitCode.get(), "no quorum " + checks.incrementAndGet()));
-        begin();
-    }
-
-    private void begin() {
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
         assign(true);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
     }
 
     private void assign(boolean keep) {
@@ -61,21 +49,15 @@ class KeptUnhealthyTest {
                 .setRetries(2);
         var plain = TaskLab.task(
                 1, TASK_RUNNING, TaskLab.container().setHealthcheck(check).build());
-        controllers.assign(new AssignedTask(
-                plain.task().toBuilder().setKeepUnhealthy(keep).build(),
-                plain.revision(),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver()));
+        lab.controllers.assign(TaskLab.withTask(plain, plain.task().toBuilder().setKeepUnhealthy(keep)));
     }
 
     private TaskStatus awaitReport(TaskState state, boolean unhealthy) {
         await(state + ", unhealthy: " + unhealthy, () -> {
-            var last = reports.last(id(1));
+            var last = lab.lastReport(1);
             return last.getState() == state && last.getUnhealthy() == unhealthy;
         });
-        return reports.last(id(1));
+        return lab.lastReport(1);
     }
 
     private void awaitMoreChecks() {
@@ -94,7 +76,7 @@ class KeptUnhealthyTest {
     void isStoppedNeitherAtItsStartNorLaterAndIsReportedOnlyWhenItsHealthChanges() {
         awaitReport(TASK_STARTING, true);
         awaitMoreChecks();
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("unhealthy: no quorum 2");
+        assertThat(lab.lastReport(1).getErr()).isEqualTo("unhealthy: no quorum 2");
 
         passThenFail();
         awaitMoreChecks();
@@ -107,14 +89,13 @@ class KeptUnhealthyTest {
     @Test
     void staysUnhealthyOverARestartOfTheDaemonUntilACheckPasses() {
         passThenFail();
-        var before = reports.last(id(1));
-        controllers.close();
-        lab = lab.restarted(directory).withNetworks();
-        begin();
+        var before = lab.lastReport(1);
+        lab = lab.restarted(directory).withNetworks().withControllers();
+        assign(true);
 
         awaitMoreChecks();
-        assertThat(reports.states(id(1))).isEmpty();
-        assertThat(controllers.status(id(1))).contains(before);
+        assertThat(lab.reports.states(id(1))).isEmpty();
+        assertThat(lab.controllers.status(id(1))).contains(before);
 
         exitCode.set(0);
         awaitReport(TASK_RUNNING, false);

@@ -2,7 +2,6 @@ package dev.muster.worker.task;
 
 import static dev.muster.api.TaskState.TASK_REJECTED;
 import static dev.muster.api.TaskState.TASK_RUNNING;
-import static dev.muster.worker.task.TaskLab.await;
 import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
@@ -14,7 +13,7 @@ import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.runtime.ContainerMount;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,21 +25,12 @@ class NodeNetworksTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     /** Assigns a task on a network of this driver that wants to reach its host by the name gate. */
@@ -49,7 +39,7 @@ class NodeNetworksTest {
                 task(1, TASK_RUNNING, container().addHosts("host-gateway gate").build());
         var network = NetworkAssignment.newBuilder();
         network.getNetworkBuilder().getSpecBuilder().getDriverBuilder().setName(driver);
-        controllers.assign(new AssignedTask(
+        lab.controllers.assign(new AssignedTask(
                 plain.task().toBuilder()
                         .addNetworks(NetworkAttachment.newBuilder().setNetworkId("net1"))
                         .build(),
@@ -63,7 +53,7 @@ class NodeNetworksTest {
     @Test
     void onTheHostsNetworkAContainerHasTheHostsNameAndReachesItAsItself() {
         assign("host");
-        await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
 
         var plan = lab.runtime.plan(ContainerIds.of(id(1)));
         assertThat(plan.hostname()).isEqualTo("host-1");
@@ -78,9 +68,9 @@ class NodeNetworksTest {
     @Test
     void withoutANetworkThereIsNoWayToTheHost() {
         assign("none");
-        await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
+        lab.awaitState(1, TASK_REJECTED);
 
-        assertThat(reports.last(id(1)).getErr())
+        assertThat(lab.lastReport(1).getErr())
                 .isEqualTo("extra host \"host-gateway gate\": a container without a network cannot reach its host");
     }
 }

@@ -4,6 +4,7 @@ import static dev.muster.api.TaskState.TASK_REJECTED;
 import static dev.muster.api.TaskState.TASK_RUNNING;
 import static dev.muster.api.TaskState.TASK_SHUTDOWN;
 import static dev.muster.worker.task.TaskLab.await;
+import static dev.muster.worker.task.TaskLab.bind;
 import static dev.muster.worker.task.TaskLab.config;
 import static dev.muster.worker.task.TaskLab.configReference;
 import static dev.muster.worker.task.TaskLab.container;
@@ -29,7 +30,6 @@ import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerNetwork;
-import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ImageConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,21 +53,12 @@ class PreparationTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     private static AssignedTask with(AssignedTask task, List<Secret> secrets, List<Config> configs) {
@@ -80,24 +71,10 @@ class PreparationTest {
                 task.defaultLogDriver());
     }
 
-    private ContainerPlan prepared(AssignedTask task) {
-        controllers.assign(task);
-        await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
-        return lab.runtime.plan(ContainerIds.of(id(1)));
-    }
-
     private String rejected(AssignedTask task) {
-        controllers.assign(task);
-        await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
-        return reports.last(id(1)).getErr();
-    }
-
-    private static ContainerMount.Bind bind(ContainerPlan plan, String target) {
-        return plan.mounts().stream()
-                .filter(mount -> mount.target().equals(target))
-                .map(ContainerMount.Bind.class::cast)
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(target + " is not in " + plan.mounts()));
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_REJECTED);
+        return lab.lastReport(1).getErr();
     }
 
     @Test
@@ -123,7 +100,7 @@ class PreparationTest {
                 List.of(secret("db_password", SECRET_TEXT), secret("key", "k")),
                 List.of());
 
-        var plan = prepared(task);
+        var plan = lab.prepared(task);
 
         var password = bind(plan, "/run/secrets/db_password");
         assertThat(password.readOnly()).isTrue();
@@ -137,7 +114,7 @@ class PreparationTest {
                     .doesNotContain(SECRET_TEXT);
         }
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
         await("unmounted", () -> lab.secrets.tasks().isEmpty());
         assertThat(password.source()).doesNotExist();
     }
@@ -157,7 +134,7 @@ class PreparationTest {
                 .addConfigs(configReference("nginx", "/etc/nginx/nginx.conf"))
                 .build();
 
-        var plan = prepared(with(
+        var plan = lab.prepared(with(
                 task(1, TASK_RUNNING, spec),
                 List.of(),
                 List.of(config("conf", "{{.Task.Slot}}", false), config("nginx", "worker", false))));
@@ -177,7 +154,7 @@ class PreparationTest {
                 .addConfigs(configReference("url", "/url"))
                 .build();
 
-        var plan = prepared(with(
+        var plan = lab.prepared(with(
                 task(1, TASK_RUNNING, spec),
                 List.of(secret("db", SECRET_TEXT)),
                 List.of(
@@ -205,23 +182,18 @@ class PreparationTest {
                                 .setTarget("/data")
                                 .setVolume(VolumeOptions.newBuilder().putLabels("slot", "{{.Task.Slot}}")))
                         .build());
-        var resources = new AssignedTask(
+        var resources = TaskLab.withTask(
+                plain,
                 plain.task().toBuilder()
                         .addAssignedResources(
                                 GenericResource.newBuilder().setKind("gpu").setNamed("GPU-1"))
                         .addAssignedResources(
-                                GenericResource.newBuilder().setKind("gpu").setNamed("GPU-2"))
-                        .build(),
-                plain.revision(),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver());
+                                GenericResource.newBuilder().setKind("gpu").setNamed("GPU-2")));
 
-        var plan = prepared(resources);
+        var plan = lab.prepared(resources);
 
         assertThat(plan.hostname()).isEqualTo("web-1");
-        assertThat(reports.last(id(1)).getContainer().getHostname())
+        assertThat(lab.lastReport(1).getContainer().getHostname())
                 .as("what managers tell others")
                 .isEqualTo("web-1");
         assertThat(plan.spec().getEnvList())
@@ -243,29 +215,24 @@ class PreparationTest {
                         .addHosts("host-gateway host.docker.internal")
                         .setDns(DnsConfig.newBuilder().addNameservers("9.9.9.9").addSearch("example.com"))
                         .build());
-        var task = new AssignedTask(
+        var task = TaskLab.withTask(
+                plain,
                 plain.task().toBuilder()
                         .addNetworks(NetworkAttachment.newBuilder()
                                 .setNetworkId("net1")
-                                .setAddress("10.0.1.5/24"))
-                        .build(),
-                plain.revision(),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver());
-        controllers.assign(task);
+                                .setAddress("10.0.1.5/24")));
+        lab.controllers.assign(task);
         await("attaching is not done before the network is in force", () -> lab.logs.has(ContainerIds.of(id(1))));
         assertThat(lab.network.attached()).isEmpty();
 
         lab.networks.program(new dev.muster.net.OverlayTables(
                 Map.of("net1", NetworkAssignment.getDefaultInstance()), List.of(), List.of(), List.of()));
-        await("running", () -> reports.last(id(1)).getState() == TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
 
         var plan = lab.runtime.plan(ContainerIds.of(id(1)));
         var hostname = plan.hostname();
         assertThat(hostname).isEqualTo(ContainerIds.of(id(1)).substring(0, 12));
-        assertThat(reports.last(id(1)).getContainer().getHostname()).isEqualTo(hostname);
+        assertThat(lab.lastReport(1).getContainer().getHostname()).isEqualTo(hostname);
         assertThat(plan.network()).isEqualTo(new ContainerNetwork.Namespace(Path.of("/run/netns/" + id(1))));
         assertThat(bind(plan, "/etc/hosts").source())
                 .hasContent("127.0.0.1 localhost\n10.0.1.5 " + hostname + "\n10.1.1.1 legacy old\n"
@@ -280,7 +247,7 @@ class PreparationTest {
 
     @Test
     void aTaskOnNoNetworkReachesTheOutside() {
-        prepared(task(1, TASK_RUNNING, container().build()));
+        lab.prepared(task(1, TASK_RUNNING, container().build()));
 
         assertThat(lab.network.attached().get(id(1)).egress()).isTrue();
     }
@@ -312,17 +279,17 @@ class PreparationTest {
                 .build();
         var task = task(1, TASK_RUNNING, spec);
 
-        var plan = prepared(task);
+        var plan = lab.prepared(task);
 
         assertThat(plan.mounts().stream().map(ContainerMount::target))
                 .containsExactlyInAnyOrder("/given/", "/var/lib/pg", "/etc/hosts", "/etc/hostname", "/etc/resolv.conf");
         assertThat(bind(plan, "/var/lib/pg").source().resolve("from-image")).hasContent("/var/lib/pg");
         assertThat(lab.volumes.list()).hasSize(2);
-        controllers.assign(desired(task, TASK_SHUTDOWN));
-        await("stopped", () -> reports.last(id(1)).getState() == TASK_SHUTDOWN);
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.awaitState(1, TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).contains("kill " + ContainerIds.of(id(1)) + " 3");
-        controllers.withdraw(id(1));
-        await("erased", () -> reports.erased.contains(id(1)));
+        lab.controllers.withdraw(id(1));
+        await("erased", () -> lab.reports.erased.contains(id(1)));
         assertThat(lab.volumes.list())
                 .singleElement()
                 .satisfies(volume -> assertThat(volume.name()).isEqualTo("named"));
@@ -334,7 +301,7 @@ class PreparationTest {
                 .setPull(PullOptions.newBuilder().setRegistryAuth("czNjcjN0LWF1dGg="))
                 .build();
 
-        var plan = prepared(task(1, TASK_RUNNING, spec));
+        var plan = lab.prepared(task(1, TASK_RUNNING, spec));
 
         assertThat(lab.images.auths).containsExactly("czNjcjN0LWF1dGg=");
         assertThat(plan.spec().hasPull()).isFalse();
@@ -347,13 +314,13 @@ class PreparationTest {
     @Test
     void waitsForASecretThatHasNotCome() {
         var spec = container().addSecrets(secretReference("db")).build();
-        controllers.assign(task(1, TASK_RUNNING, spec));
-        await("preparing", () -> reports.last(id(1)).getMessage().equals("preparing"));
+        lab.controllers.assign(task(1, TASK_RUNNING, spec));
+        await("preparing", () -> lab.lastReport(1).getMessage().equals("preparing"));
         assertThat(lab.runtime.calls()).isEmpty();
 
-        controllers.assign(with(task(1, TASK_RUNNING, spec), List.of(secret("db", "x")), List.of()));
+        lab.controllers.assign(with(task(1, TASK_RUNNING, spec), List.of(secret("db", "x")), List.of()));
 
-        await("running", () -> reports.last(id(1)).getState() == TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
     }
 
     @ParameterizedTest

@@ -18,10 +18,9 @@ import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,20 +35,12 @@ class SuccessorTest {
     @TempDir
     Path directory;
 
-    private final TaskLab.Reports reports = new TaskLab.Reports();
+    @AutoClose
     private TaskLab lab;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     private static AssignedTask task(int number, TaskState desired, int... ports) {
@@ -60,21 +51,16 @@ class SuccessorTest {
                         .setTargetPort(port)
                         .setPublishedPort(port)
                         .setPublishMode(PublishMode.PUBLISH_HOST));
-        return new AssignedTask(
-                plain.task().toBuilder().setReplaces(id(number - 1)).build(),
-                Optional.of(plain.revision().orElseThrow().toBuilder()
-                        .setEndpoint(endpoint)
-                        .build()),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver());
+        var revision = plain.revision().orElseThrow().toBuilder().setEndpoint(endpoint);
+        return TaskLab.withTask(
+                TaskLab.withRevision(plain, revision.build()),
+                plain.task().toBuilder().setReplaces(id(number - 1)));
     }
 
     private void assign(AssignedTask task) {
-        controllers.assign(task);
+        lab.controllers.assign(task);
         var state = task.task().getDesiredState();
-        await(task + " " + state, () -> reports.last(task.id()).getState() == state);
+        await(task + " " + state, () -> lab.reports.last(task.id()).getState() == state);
     }
 
     private List<Integer> published(int number) {
@@ -94,16 +80,14 @@ class SuccessorTest {
         assign(next);
         assertThat(published(2)).containsExactly(443);
         if (daemonRestarts) {
-            controllers.close();
-            lab = lab.restarted(directory).withNetworks();
-            controllers = new TaskControllers(lab.services, reports);
+            lab = lab.restarted(directory).withNetworks().withControllers(lab.reports);
         }
 
         assign(desired(old, TASK_SHUTDOWN));
         assign(desired(next, TASK_RUNNING));
 
         assertThat(published(2)).containsExactly(80, 443);
-        assertThat(reports.last(id(2)).getHostPortsCount()).isEqualTo(2);
+        assertThat(lab.lastReport(2).getHostPortsCount()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -128,10 +112,10 @@ class SuccessorTest {
     void anImageIsPulledAheadOnce() {
         var next = container().setImage("next:1");
         next.getPullBuilder().setRegistryAuth("login");
-        controllers.pullAhead(List.of(next.build(), next.build()));
+        lab.controllers.pullAhead(List.of(next.build(), next.build()));
         await("the pull", () -> !lab.images.auths.isEmpty());
 
-        controllers.pullAhead(List.of(next.build(), container().build()));
+        lab.controllers.pullAhead(List.of(next.build(), container().build()));
 
         await("the other pull", () -> lab.images.auths.contains(""));
         assertThat(lab.images.auths).containsExactly("login", "");

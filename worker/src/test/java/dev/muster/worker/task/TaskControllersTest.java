@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,43 +47,24 @@ class TaskControllersTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        begin();
-    }
-
-    private void begin() {
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
-    }
-
-    private void awaitState(int number, dev.muster.api.TaskState state) {
-        await(
-                "task " + number + " " + state + ", not " + reports.last(id(number)),
-                () -> reports.last(id(number)).getState() == state);
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     @Test
     void bringsATaskToRunningThroughEveryState() {
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
 
-        awaitState(1, TASK_RUNNING);
-        assertThat(reports.states(id(1)))
+        lab.awaitState(1, TASK_RUNNING);
+        assertThat(lab.reports.states(id(1)))
                 .containsExactly(TASK_ACCEPTED, TASK_PREPARING, TASK_READY, TASK_STARTING, TASK_RUNNING);
-        assertThat(reports.all.stream().map(entry -> entry.getValue().getMessage()))
+        assertThat(lab.reports.all.stream().map(entry -> entry.getValue().getMessage()))
                 .containsExactly("accepted", "preparing", "prepared", "starting", "started");
-        var status = reports.last(id(1));
+        var status = lab.lastReport(1);
         assertThat(status.getContainer().getContainerId())
                 .isEqualTo(CONTAINER_1)
                 .hasSize(64);
@@ -94,25 +75,25 @@ class TaskControllersTest {
     @Test
     void waitsPreparedUntilItMayRun() {
         var prepared = task(1, TASK_READY, container().build());
-        controllers.assign(prepared);
-        awaitState(1, TASK_READY);
+        lab.controllers.assign(prepared);
+        lab.awaitState(1, TASK_READY);
         assertThat(lab.runtime.calls()).containsExactly("create " + CONTAINER_1);
 
-        controllers.assign(desired(prepared, TASK_RUNNING));
+        lab.controllers.assign(desired(prepared, TASK_RUNNING));
 
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
     }
 
     @Test
     void namesAndLabelsTheContainerAsSwarmDoes() {
-        controllers.assign(task(
+        lab.controllers.assign(task(
                 1,
                 TASK_RUNNING,
                 container()
                         .putLabels("mine", "1")
                         .putLabels("com.docker.swarm.task.id", "forged")
                         .build()));
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
 
         var plan = lab.runtime.plan(CONTAINER_1);
         assertThat(plan.labels())
@@ -129,17 +110,17 @@ class TaskControllersTest {
     @Test
     void stopsWithTheSignalOfTheSpecAndRemovesTheContainer() {
         var task = task(1, TASK_RUNNING, container().setStopSignal("SIGINT").build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        awaitState(1, TASK_SHUTDOWN);
+        lab.awaitState(1, TASK_SHUTDOWN);
         await("removed", () -> lab.runtime.find(CONTAINER_1).isEmpty());
         await("detached", () -> lab.network.attached().isEmpty());
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 2");
         assertThat(lab.runtime.calls()).doesNotContain("kill " + CONTAINER_1 + " 9");
-        var status = reports.last(id(1));
+        var status = lab.lastReport(1);
         assertThat(status.getMessage()).isEqualTo("shutdown");
         assertThat(status.getErr()).isEmpty();
         assertThat(status.getContainer().getExitCode()).isEqualTo(130);
@@ -157,31 +138,33 @@ class TaskControllersTest {
                         .addCommand("deaf")
                         .setStopGracePeriod(Durations.of(Duration.ofMillis(50)))
                         .build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
 
-        controllers.assign(desired(task, TASK_REMOVE));
+        lab.controllers.assign(desired(task, TASK_REMOVE));
 
-        awaitState(1, TASK_SHUTDOWN);
+        lab.awaitState(1, TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 15", "kill " + CONTAINER_1 + " 9");
     }
 
     @Test
     void reportsHowAContainerEnded() {
-        controllers.assign(task(1, TASK_RUNNING, container().addCommand("true").build()));
-        controllers.assign(task(2, TASK_RUNNING, container().addCommand("false").build()));
-        controllers.assign(task(3, TASK_RUNNING, container().build()));
-        awaitState(3, TASK_RUNNING);
+        lab.controllers.assign(
+                task(1, TASK_RUNNING, container().addCommand("true").build()));
+        lab.controllers.assign(
+                task(2, TASK_RUNNING, container().addCommand("false").build()));
+        lab.controllers.assign(task(3, TASK_RUNNING, container().build()));
+        lab.awaitState(3, TASK_RUNNING);
         lab.runtime.end(ContainerIds.of(id(3)), 137, true);
 
-        awaitState(1, TASK_COMPLETE);
-        awaitState(2, TASK_FAILED);
-        awaitState(3, TASK_FAILED);
-        assertThat(reports.last(id(1)).getMessage()).isEqualTo("finished");
-        assertThat(reports.last(id(2)).getErr()).isEqualTo("task: non-zero exit (1)");
-        assertThat(reports.last(id(2)).getContainer().getExitCode()).isEqualTo(1);
-        assertThat(reports.last(id(3)).getErr()).isEqualTo("task: non-zero exit (137): out of memory");
-        assertThat(reports.last(id(3)).getContainer().getOomKilled()).isTrue();
+        lab.awaitState(1, TASK_COMPLETE);
+        lab.awaitState(2, TASK_FAILED);
+        lab.awaitState(3, TASK_FAILED);
+        assertThat(lab.lastReport(1).getMessage()).isEqualTo("finished");
+        assertThat(lab.lastReport(2).getErr()).isEqualTo("task: non-zero exit (1)");
+        assertThat(lab.lastReport(2).getContainer().getExitCode()).isEqualTo(1);
+        assertThat(lab.lastReport(3).getErr()).isEqualTo("task: non-zero exit (137): out of memory");
+        assertThat(lab.lastReport(3).getContainer().getOomKilled()).isTrue();
     }
 
     @Test
@@ -197,9 +180,9 @@ class TaskControllersTest {
                         container().setImage("nothing/here:1").build());
                 var again = missing.task().toBuilder();
                 again.getRestartsBuilder().setInARow(number - 1);
-                controllers.assign(new AssignedTask(
+                lab.controllers.assign(new AssignedTask(
                         again.build(), missing.revision(), Map.of(), Map.of(), Map.of(), missing.defaultLogDriver()));
-                awaitState(number, TASK_REJECTED);
+                lab.awaitState(number, TASK_REJECTED);
             }
         } finally {
             log.setFilter(null);
@@ -209,64 +192,64 @@ class TaskControllersTest {
 
     @Test
     void rejectsATaskWhoseImageDoesNotExist() {
-        controllers.assign(
+        lab.controllers.assign(
                 task(1, TASK_RUNNING, container().setImage("nothing/here:1").build()));
 
-        awaitState(1, TASK_REJECTED);
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("No such image: docker.io/nothing/here:1");
-        assertThat(reports.last(id(1)).getMessage()).isEqualTo("preparing");
+        lab.awaitState(1, TASK_REJECTED);
+        assertThat(lab.lastReport(1).getErr()).isEqualTo("No such image: docker.io/nothing/here:1");
+        assertThat(lab.lastReport(1).getMessage()).isEqualTo("preparing");
         await("nothing left", () -> lab.network.attached().isEmpty());
     }
 
     @Test
     void triesAgainWhatMayPassAndSaysWhatHindersIt() {
         lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not respond"));
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
-        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not respond"));
-        assertThat(reports.last(id(1)).getState()).isEqualTo(TASK_PREPARING);
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
+        await("hindrance", () -> lab.lastReport(1).getErr().equals("registry does not respond"));
+        assertThat(lab.lastReport(1).getState()).isEqualTo(TASK_PREPARING);
 
         lab.images.heal(TaskLab.IMAGE);
 
-        awaitState(1, TASK_RUNNING);
-        assertThat(reports.last(id(1)).getErr()).isEmpty();
+        lab.awaitState(1, TASK_RUNNING);
+        assertThat(lab.lastReport(1).getErr()).isEmpty();
     }
 
     @Test
     void aFailureToStartIsAFailureOfTheTask() {
         lab.runtime.failNext("start", new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "runc broke"));
 
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
 
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("runc broke");
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.lastReport(1).getErr()).isEqualTo("runc broke");
         await("removed", () -> lab.runtime.find(CONTAINER_1).isEmpty());
     }
 
     @Test
     void aContainerThatCannotBeRemovedIsAProblemOfTheNodeUntilItIsGone() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
         lab.runtime.failAll("delete", new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "device busy"));
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        await("reported", () -> !controllers.problems().isEmpty());
-        assertThat(controllers.problems().getFirst().getTaskId()).isEqualTo(id(1));
-        assertThat(controllers.problems().getFirst().getMessage()).endsWith("device busy");
+        await("reported", () -> !lab.controllers.problems().isEmpty());
+        assertThat(lab.controllers.problems().getFirst().getTaskId()).isEqualTo(id(1));
+        assertThat(lab.controllers.problems().getFirst().getMessage()).endsWith("device busy");
         lab.runtime.heal("delete");
-        await("cleared", () -> controllers.problems().isEmpty());
+        await("cleared", () -> lab.controllers.problems().isEmpty());
     }
 
     @Test
     void breaksOffAPullWhenTheTaskIsToStop() throws Exception {
         var task = task(1, TASK_RUNNING, container().setImage("x/hangs:1").build());
-        controllers.assign(task);
+        lab.controllers.assign(task);
         lab.images.hanging.await();
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        awaitState(1, TASK_SHUTDOWN);
+        lab.awaitState(1, TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).noneMatch(call -> call.startsWith("create"));
     }
 
@@ -281,7 +264,7 @@ class TaskControllersTest {
                 .setRetries(3)
                 .setStartPeriod(Durations.of(Duration.ofMinutes(1)))
                 .setStartInterval(Durations.of(Duration.ofMillis(20)));
-        controllers.assign(
+        lab.controllers.assign(
                 task(1, TASK_RUNNING, container().setHealthcheck(check).build()));
         await(
                 "checked",
@@ -289,26 +272,26 @@ class TaskControllersTest {
                                 .filter(call -> call.startsWith("exec"))
                                 .count()
                         > 3);
-        assertThat(reports.last(id(1)).getState()).isEqualTo(TASK_STARTING);
-        assertThat(reports.last(id(1)).getContainer().getHostname()).isNotEmpty();
+        assertThat(lab.lastReport(1).getState()).isEqualTo(TASK_STARTING);
+        assertThat(lab.lastReport(1).getContainer().getHostname()).isNotEmpty();
 
         answers.set(0);
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
         answers.set(1);
 
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr())
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.lastReport(1).getErr())
                 .isEqualTo("task: non-zero exit (143): dockerexec: unhealthy container: checked");
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 15");
     }
 
     @Test
     void aTaskWhoseNetworkIsLostEndsForThatReason() {
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
+        lab.awaitState(1, TASK_RUNNING);
         lab.network.lose(id(1), "its network cannot be repaired");
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("its network cannot be repaired");
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.lastReport(1).getErr()).isEqualTo("its network cannot be repaired");
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 15");
     }
 
@@ -316,13 +299,13 @@ class TaskControllersTest {
     @Test
     void aNetworkThatIsLostBeforeThereIsAContainerEndsNone() {
         lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not respond"));
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
-        await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not respond"));
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
+        await("hindrance", () -> lab.lastReport(1).getErr().equals("registry does not respond"));
         lab.network.lose(id(1), "its network is gone");
 
         lab.images.heal(TaskLab.IMAGE);
 
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
     }
 
     @Test
@@ -330,14 +313,14 @@ class TaskControllersTest {
         var mount = Mount.newBuilder().setType(Mount.Type.VOLUME).setTarget("/scratch");
         var named =
                 Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("kept").setTarget("/data");
-        controllers.assign(task(
+        lab.controllers.assign(task(
                 1, TASK_RUNNING, container().addMounts(mount).addMounts(named).build()));
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
         assertThat(lab.volumes.list()).hasSize(2);
 
-        controllers.withdraw(id(1));
+        lab.controllers.withdraw(id(1));
 
-        await("erased", () -> reports.erased.contains(id(1)));
+        await("erased", () -> lab.reports.erased.contains(id(1)));
         assertThat(lab.runtime.list()).isEmpty();
         assertThat(lab.network.attached()).isEmpty();
         assertThat(lab.logs.has(CONTAINER_1)).isFalse();
@@ -346,7 +329,7 @@ class TaskControllersTest {
         assertThat(lab.volumes.list())
                 .singleElement()
                 .satisfies(volume -> assertThat(volume.name()).isEqualTo("kept"));
-        assertThat(controllers.ids()).isEmpty();
+        assertThat(lab.controllers.ids()).isEmpty();
     }
 
     @Test
@@ -359,31 +342,25 @@ class TaskControllersTest {
         var revision = plain.revision().orElseThrow().toBuilder()
                 .setEndpoint(EndpointSpec.newBuilder().addPorts(port))
                 .build();
-        var task = new AssignedTask(
-                plain.task(),
-                java.util.Optional.of(revision),
-                plain.secrets(),
-                plain.configs(),
-                plain.networks(),
-                plain.defaultLogDriver());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
-        assertThat(reports.last(id(1)).getHostPortsList())
+        var task = TaskLab.withRevision(plain, revision);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
+        assertThat(lab.lastReport(1).getHostPortsList())
                 .isEqualTo(List.of(port.toBuilder().setPublishedPort(32768).build()));
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        await("reported", () -> reports.last(id(1)).getState() == TASK_SHUTDOWN);
+        await("reported", () -> lab.lastReport(1).getState() == TASK_SHUTDOWN);
         assertThat(lab.network.attached()).isEmpty();
     }
 
     @Test
     void startsManyTasksAtOnce() {
         for (int i = 1; i <= 100; i++) {
-            controllers.assign(task(i, TASK_RUNNING, container().build()));
+            lab.controllers.assign(task(i, TASK_RUNNING, container().build()));
         }
         for (int i = 1; i <= 100; i++) {
-            awaitState(i, TASK_RUNNING);
+            lab.awaitState(i, TASK_RUNNING);
         }
         assertThat(lab.runtime.list()).hasSize(100);
     }

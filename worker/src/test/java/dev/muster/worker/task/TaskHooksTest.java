@@ -10,8 +10,7 @@ import dev.muster.api.TaskStatus;
 import dev.muster.api.container.ContainerIds;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,38 +24,29 @@ class TaskHooksTest {
     @TempDir
     Path directory;
 
-    private final TaskLab.Reports reports = new TaskLab.Reports();
     private final ContainerSpec.Builder spec =
             TaskLab.container().addArgs("serve").setStopSignal("SIGKILL");
     private final HookSpec.Builder hooks = spec.getHooksBuilder();
+
+    @AutoClose
     private TaskLab lab;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     private void restart() {
-        controllers.close();
-        lab = lab.restarted(directory).withNetworks();
-        controllers = new TaskControllers(lab.services, reports);
+        lab = lab.restarted(directory).withNetworks().withControllers(lab.reports);
     }
 
     private void assign(TaskState desired) {
-        controllers.assign(TaskLab.task(1, desired, spec.build()));
+        lab.controllers.assign(TaskLab.task(1, desired, spec.build()));
     }
 
     private TaskStatus await(TaskState state) {
-        TaskLab.await(state.name(), () -> reports.last(TASK).getState() == state);
-        return reports.last(TASK);
+        TaskLab.await(state.name(), () -> lab.reports.last(TASK).getState() == state);
+        return lab.reports.last(TASK);
     }
 
     private List<String> calls(String... names) {
@@ -122,7 +112,7 @@ class TaskHooksTest {
         assign(TaskState.TASK_RUNNING);
         assertThat(await(TaskState.TASK_FAILED).getErr())
                 .isEqualTo("post_start step 2 has failed: non-zero exit (3): cold");
-        assertThat(reports.states(TASK)).doesNotContain(TaskState.TASK_RUNNING);
+        assertThat(lab.reports.states(TASK)).doesNotContain(TaskState.TASK_RUNNING);
     }
 
     @Test
@@ -159,8 +149,7 @@ class TaskHooksTest {
     private void assertKilledByAFence() {
         var stopped = TaskLab.task(1, TaskState.TASK_SHUTDOWN, spec.build());
         var task = stopped.task().toBuilder().setFence(TaskFence.newBuilder().setState(TaskFence.State.CONFIRMED));
-        controllers.assign(new AssignedTask(
-                task.build(), stopped.revision(), Map.of(), Map.of(), Map.of(), stopped.defaultLogDriver()));
+        lab.controllers.assign(TaskLab.withTask(stopped, task));
 
         assertThat(await(TaskState.TASK_SHUTDOWN).getContainer().getExitCode()).isEqualTo(137);
         assertThat(calls("exec")).isEmpty();

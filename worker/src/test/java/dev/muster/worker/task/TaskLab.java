@@ -16,6 +16,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.container.ContainerIds;
 import dev.muster.host.SearchPath;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.link.NetworkNamespace;
@@ -28,6 +29,8 @@ import dev.muster.worker.guard.Guards;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.route.RouteProxy;
+import dev.muster.worker.runtime.ContainerMount;
+import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.FakeRuntime;
 import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.volume.LocalVolumes;
@@ -70,6 +73,11 @@ public final class TaskLab implements AutoCloseable {
     public final Journal journal;
     public final NodeServices services;
     private final HealthMonitor health;
+
+    /** Both only after {@link #withControllers}. */
+    TaskControllers controllers;
+
+    Reports reports;
 
     public TaskLab(Path directory) {
         this(directory, new FakeRuntime(InstantSource.system()), new FakeNetwork(), new FakeLogs());
@@ -119,7 +127,7 @@ public final class TaskLab implements AutoCloseable {
 
     /** The next process on the same node. */
     public TaskLab restarted(Path directory) {
-        health.close();
+        stop();
         return new TaskLab(directory, runtime.reopened(), network, logs);
     }
 
@@ -130,9 +138,43 @@ public final class TaskLab implements AutoCloseable {
         return this;
     }
 
+    TaskLab withControllers() {
+        return withControllers(new Reports());
+    }
+
+    TaskLab withControllers(Reports listener) {
+        reports = listener;
+        controllers = new TaskControllers(services, listener);
+        return this;
+    }
+
+    TaskStatus lastReport(int number) {
+        return reports.last(id(number));
+    }
+
+    void awaitState(int number, TaskState state) {
+        await(
+                "task " + number + " " + state + ", not " + lastReport(number),
+                () -> lastReport(number).getState() == state);
+    }
+
+    /** Runs the task, which has the number 1, and returns the plan of its container. */
+    ContainerPlan prepared(AssignedTask task) {
+        controllers.assign(task);
+        awaitState(1, TaskState.TASK_RUNNING);
+        return runtime.plan(ContainerIds.of(id(1)));
+    }
+
+    private void stop() {
+        if (controllers != null) {
+            controllers.close();
+        }
+        health.close();
+    }
+
     @Override
     public void close() {
-        health.close();
+        stop();
         secrets.tasks().forEach(secrets::unmount);
         directories.memory().tasks().forEach(directories.memory()::free);
     }
@@ -209,13 +251,35 @@ public final class TaskLab implements AutoCloseable {
     }
 
     public static AssignedTask desired(AssignedTask task, TaskState desired) {
+        return withTask(task, task.task().toBuilder().setDesiredState(desired));
+    }
+
+    public static AssignedTask withTask(AssignedTask task, Task.Builder changed) {
         return new AssignedTask(
-                task.task().toBuilder().setDesiredState(desired).build(),
+                changed.build(),
                 task.revision(),
                 task.secrets(),
                 task.configs(),
                 task.networks(),
                 task.defaultLogDriver());
+    }
+
+    public static AssignedTask withRevision(AssignedTask task, ServiceRevision changed) {
+        return new AssignedTask(
+                task.task(),
+                Optional.of(changed),
+                task.secrets(),
+                task.configs(),
+                task.networks(),
+                task.defaultLogDriver());
+    }
+
+    static ContainerMount.Bind bind(ContainerPlan plan, String target) {
+        return plan.mounts().stream()
+                .filter(mount -> mount.target().equals(target))
+                .map(ContainerMount.Bind.class::cast)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(target + " is not in " + plan.mounts()));
     }
 
     public static Secret secret(String name, String content) {

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,52 +29,31 @@ class TaskRestartTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        begin();
-    }
-
-    private void begin() {
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     private void restart() {
-        controllers.close();
-        lab = lab.restarted(directory).withNetworks();
-        begin();
-    }
-
-    private void awaitState(int number, dev.muster.api.TaskState state) {
-        await(
-                "task " + number + " " + state + ", not " + reports.last(id(number)),
-                () -> reports.last(id(number)).getState() == state);
+        lab = lab.restarted(directory).withNetworks().withControllers();
     }
 
     @Test
     void adoptsARunningContainerWithoutTouchingIt() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
         restart();
 
-        controllers.assign(task);
-        await("adopted", () -> controllers.status(id(1)).isPresent());
+        lab.controllers.assign(task);
+        await("adopted", () -> lab.controllers.status(id(1)).isPresent());
         lab.runtime.end(CONTAINER_1, 3, false);
 
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.states(id(1))).containsExactly(TASK_FAILED);
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.reports.states(id(1))).containsExactly(TASK_FAILED);
         await("cleared away", () -> !lab.runtime.calls().isEmpty());
         assertThat(lab.runtime.calls()).containsExactly("delete " + CONTAINER_1);
     }
@@ -82,30 +61,29 @@ class TaskRestartTest {
     @Test
     void reportsAnEndThatCameWhileNobodyWatched() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
-        controllers.close();
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
+        lab.controllers.close();
         lab.runtime.end(CONTAINER_1, 7, false);
         restart();
 
-        controllers.assign(task);
+        lab.controllers.assign(task);
 
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr()).isEqualTo("task: non-zero exit (7)");
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.lastReport(1).getErr()).isEqualTo("task: non-zero exit (7)");
     }
 
     /** Otherwise its host ports would stay taken, and its replacement could not have them. */
     @Test
     void theNetworkOfAContainerThatEndedMeanwhileGoesThoughTheNodesNetworksOpenLater() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
-        controllers.close();
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
+        lab.controllers.close();
         lab.runtime.end(CONTAINER_1, 7, false);
-        lab = lab.restarted(directory);
-        begin();
+        lab = lab.restarted(directory).withControllers();
 
-        controllers.assign(task);
+        lab.controllers.assign(task);
         await("cleared away", () -> lab.directories.memory().tasks().isEmpty());
         assertThat(lab.network.attached()).isNotEmpty();
 
@@ -116,89 +94,89 @@ class TaskRestartTest {
     @Test
     void aContainerThatEndedWhileItWasBeingStoppedIsShutDown() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
-        controllers.close();
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
+        lab.controllers.close();
         lab.runtime.end(CONTAINER_1, 143, false);
         restart();
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        awaitState(1, TASK_SHUTDOWN);
-        assertThat(reports.last(id(1)).getContainer().getExitCode()).isEqualTo(143);
+        lab.awaitState(1, TASK_SHUTDOWN);
+        assertThat(lab.lastReport(1).getContainer().getExitCode()).isEqualTo(143);
     }
 
     @Test
     void aContainerThatVanishedIsAFailure() {
         var task = task(1, TASK_RUNNING, container().build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
-        controllers.close();
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
+        lab.controllers.close();
         lab.runtime.delete(CONTAINER_1);
         restart();
 
-        controllers.assign(task);
+        lab.controllers.assign(task);
 
-        awaitState(1, TASK_FAILED);
-        assertThat(reports.last(id(1)).getErr()).startsWith("task: non-zero exit (255): nobody saw the container end");
+        lab.awaitState(1, TASK_FAILED);
+        assertThat(lab.lastReport(1).getErr()).startsWith("task: non-zero exit (255): nobody saw the container end");
     }
 
     @Test
     void neverRunsAnEndedTaskAgainAfterARestart() {
         var task = task(1, TASK_RUNNING, container().addCommand("true").build());
-        controllers.assign(task);
-        awaitState(1, TASK_COMPLETE);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_COMPLETE);
         await("removed", () -> lab.runtime.find(CONTAINER_1).isEmpty());
         restart();
 
-        controllers.assign(task);
+        lab.controllers.assign(task);
         await("released", () -> lab.runtime.calls().contains("delete " + CONTAINER_1));
 
-        assertThat(controllers.status(id(1)).orElseThrow().getState()).isEqualTo(TASK_COMPLETE);
+        assertThat(lab.controllers.status(id(1)).orElseThrow().getState()).isEqualTo(TASK_COMPLETE);
         assertThat(lab.runtime.calls()).noneMatch(call -> call.startsWith("create"));
-        assertThat(reports.all).isEmpty();
+        assertThat(lab.reports.all).isEmpty();
     }
 
     @Test
     void goesOnWithAPreparedContainerAfterARestart() {
         var task = task(
                 1, TASK_READY, container().setHostname("web-{{.Task.Slot}}").build());
-        controllers.assign(task);
-        awaitState(1, TASK_READY);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_READY);
         restart();
 
-        controllers.assign(desired(task, TASK_RUNNING));
+        lab.controllers.assign(desired(task, TASK_RUNNING));
 
-        awaitState(1, TASK_RUNNING);
+        lab.awaitState(1, TASK_RUNNING);
         assertThat(lab.runtime.calls()).containsExactly("start " + CONTAINER_1);
-        assertThat(reports.last(id(1)).getContainer().getHostname()).isEqualTo("web-1");
+        assertThat(lab.lastReport(1).getContainer().getHostname()).isEqualTo("web-1");
     }
 
     @Test
     void resumesAPausedContainerSoThatItCanActOnItsStopSignal() {
         var task = task(1, TASK_RUNNING, container().addCommand("deaf").build());
-        controllers.assign(task);
-        awaitState(1, TASK_RUNNING);
+        lab.controllers.assign(task);
+        lab.awaitState(1, TASK_RUNNING);
         lab.runtime.pause(CONTAINER_1);
         restart();
 
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
 
         await("resumed", () -> lab.runtime.find(CONTAINER_1).orElseThrow().phase() == Phase.RUNNING);
         lab.runtime.end(CONTAINER_1, 0, false);
-        awaitState(1, TASK_SHUTDOWN);
+        lab.awaitState(1, TASK_SHUTDOWN);
     }
 
     @Test
     void removesWhatBelongsToNobody() throws Exception {
-        controllers.assign(task(1, TASK_RUNNING, container().build()));
-        controllers.assign(task(2, TASK_RUNNING, container().build()));
-        awaitState(1, TASK_RUNNING);
-        awaitState(2, TASK_RUNNING);
+        lab.controllers.assign(task(1, TASK_RUNNING, container().build()));
+        lab.controllers.assign(task(2, TASK_RUNNING, container().build()));
+        lab.awaitState(1, TASK_RUNNING);
+        lab.awaitState(2, TASK_RUNNING);
         restart();
-        controllers.assign(task(2, TASK_RUNNING, container().build()));
+        lab.controllers.assign(task(2, TASK_RUNNING, container().build()));
 
-        assertThat(controllers.removeOrphans()).isEmpty();
+        assertThat(lab.controllers.removeOrphans()).isEmpty();
 
         assertThat(lab.runtime.list())
                 .singleElement()

@@ -4,6 +4,7 @@ import static dev.muster.api.TaskState.TASK_REJECTED;
 import static dev.muster.api.TaskState.TASK_RUNNING;
 import static dev.muster.api.TaskState.TASK_SHUTDOWN;
 import static dev.muster.worker.task.TaskLab.await;
+import static dev.muster.worker.task.TaskLab.bind;
 import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.desired;
 import static dev.muster.worker.task.TaskLab.id;
@@ -16,8 +17,6 @@ import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.Mounts;
-import dev.muster.worker.runtime.ContainerMount;
-import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.volume.VolumeFiller;
 import dev.muster.worker.volume.VolumeRequest;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,35 +42,12 @@ class TaskTmpfsTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TaskLab lab;
-    private TaskLab.Reports reports;
-    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
-        lab = new TaskLab(directory).withNetworks();
-        reports = new TaskLab.Reports();
-        controllers = new TaskControllers(lab.services, reports);
-    }
-
-    @AfterEach
-    void close() {
-        controllers.close();
-        lab.close();
-    }
-
-    private ContainerPlan prepared(AssignedTask task) {
-        controllers.assign(task);
-        await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
-        return lab.runtime.plan(ContainerIds.of(id(1)));
-    }
-
-    private static ContainerMount.Bind bind(ContainerPlan plan, String target) {
-        return plan.mounts().stream()
-                .filter(mount -> mount.target().equals(target))
-                .map(ContainerMount.Bind.class::cast)
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(target + " is not in " + plan.mounts()));
+        lab = new TaskLab(directory).withNetworks().withControllers();
     }
 
     /** They are writable, as with Docker, and would otherwise fill the host's own memory. */
@@ -79,11 +55,11 @@ class TaskTmpfsTest {
     void networkFilesHaveASizeLimit() throws Exception {
         var task = task(1, TASK_RUNNING, container().build());
 
-        var hosts = bind(prepared(task), "/etc/hosts");
+        var hosts = bind(lab.prepared(task), "/etc/hosts");
 
         assertThat(hosts.readOnly()).isFalse();
         assertThat(Files.getFileStore(hosts.source()).getTotalSpace()).isBetween(1L << 20, 2L << 20);
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
         await("freed", () -> !Files.exists(hosts.source().getParent()));
     }
 
@@ -97,7 +73,7 @@ class TaskTmpfsTest {
                         .setTarget("/etc/../etc/hosts"))
                 .build();
 
-        var plan = prepared(task(1, TASK_RUNNING, spec));
+        var plan = lab.prepared(task(1, TASK_RUNNING, spec));
 
         assertThat(bind(plan, "/etc/hostname").readOnly()).isTrue();
         assertThat(bind(plan, "/etc/resolv.conf").readOnly()).isTrue();
@@ -106,7 +82,7 @@ class TaskTmpfsTest {
 
     @Test
     void aNetworkFileNamesItsContainerAndIsAlsoFoundWhereEarlierVersionsWroteIt() throws IOException {
-        var hostname = bind(prepared(task(1, TASK_RUNNING, container().build())), "/etc/hostname")
+        var hostname = bind(lab.prepared(task(1, TASK_RUNNING, container().build())), "/etc/hostname")
                 .source();
         var top = directory.resolve("run/tasks").resolve(id(1)).resolve("network");
 
@@ -159,12 +135,12 @@ class TaskTmpfsTest {
         var content = volume();
         var task = withSubpath("current");
 
-        var source = bind(prepared(task), "/x").source();
+        var source = bind(lab.prepared(task), "/x").source();
 
         Files.delete(content.resolve("current"));
         Files.createSymbolicLink(content.resolve("current"), Path.of("/etc"));
         assertThat(source.resolve("file")).hasContent("content");
-        controllers.assign(desired(task, TASK_SHUTDOWN));
+        lab.controllers.assign(desired(task, TASK_SHUTDOWN));
         await("freed", () -> !Files.exists(source));
         assertThat(content.resolve("app/one/file")).as("the volume's own").hasContent("content");
     }
@@ -189,7 +165,8 @@ class TaskTmpfsTest {
     void aPartMayBeAFile() throws IOException {
         volume();
 
-        assertThat(bind(prepared(withSubpath("app/one/file")), "/x").source()).hasContent("content");
+        assertThat(bind(lab.prepared(withSubpath("app/one/file")), "/x").source())
+                .hasContent("content");
     }
 
     /** A file system whose server never answers, as one on a network that is gone: until the file is closed. */
@@ -235,9 +212,9 @@ class TaskTmpfsTest {
     void aPartIsNeverOutsideItsVolume(String subpath, String error) throws IOException {
         volume();
 
-        controllers.assign(withSubpath(subpath));
+        lab.controllers.assign(withSubpath(subpath));
 
-        await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
-        assertThat(reports.last(id(1)).getErr()).startsWith(error);
+        await("rejected, not " + lab.reports.all, () -> lab.lastReport(1).getState() == TASK_REJECTED);
+        assertThat(lab.lastReport(1).getErr()).startsWith(error);
     }
 }

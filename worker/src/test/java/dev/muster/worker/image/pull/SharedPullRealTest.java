@@ -66,8 +66,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +80,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class SharedPullRealTest {
     private static final int PART = 100_000;
+
+    @AutoClose
     private static RealContainerd containerd;
 
     @TempDir
@@ -127,13 +129,6 @@ class SharedPullRealTest {
     static void start() throws IOException {
         RealContainerd.require();
         containerd = RealContainerd.start();
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        if (containerd != null) {
-            containerd.close();
-        }
     }
 
     @BeforeEach

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DigestResolverTest {
     private static final String DIGEST = "sha256:" + "a".repeat(64);
 
+    @AutoClose
     private ScriptedRegistry own;
+
+    @AutoClose
     private RegistryClient client;
 
     @BeforeEach
@@ -31,12 +34,6 @@ class DigestResolverTest {
                 Files.createDirectory(directory.resolve(own.host())).resolve("hosts.toml"),
                 "server = \"http://" + own.host() + "\"\n");
         client = new RegistryClient(new RegistryHosts(directory), () -> 0, _ -> {}, Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        own.close();
     }
 
     @Test

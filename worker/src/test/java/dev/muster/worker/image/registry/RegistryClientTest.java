@@ -30,8 +30,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +49,14 @@ class RegistryClientTest {
     Path directory;
 
     private final AtomicLong nanos = new AtomicLong();
+
+    @AutoClose
     private ScriptedRegistry own;
+
+    @AutoClose
     private ScriptedRegistry other;
+
+    @AutoClose
     private RegistryClient client;
 
     @BeforeEach
@@ -60,13 +66,6 @@ class RegistryClientTest {
         configure("");
         client = new RegistryClient(
                 new RegistryHosts(directory), nanos::get, time -> nanos.addAndGet(time.toNanos()), Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        own.close();
-        other.close();
     }
 
     private void configure(String mirrors) throws IOException {

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +31,14 @@ class RegistryHabitsTest {
     private static final String MANIFEST = "/v2/team/app/manifests/1";
 
     private final AtomicLong nanos = new AtomicLong();
+
+    @AutoClose
     private ScriptedRegistry own;
+
+    @AutoClose
     private ScriptedRegistry other;
+
+    @AutoClose
     private RegistryClient client;
 
     @BeforeEach
@@ -43,13 +49,6 @@ class RegistryHabitsTest {
         Files.writeString(hosts.resolve("hosts.toml"), "server = \"http://" + own.host() + "\"\n");
         client = new RegistryClient(
                 new RegistryHosts(directory), nanos::get, time -> nanos.addAndGet(time.toNanos()), Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        own.close();
-        other.close();
     }
 
     private RegistryRepository repository(RegistryPurpose purpose) {
