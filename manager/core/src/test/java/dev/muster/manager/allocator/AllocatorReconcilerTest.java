@@ -221,10 +221,7 @@ class AllocatorReconcilerTest {
         cluster.create(Specs.published(Specs.on(Specs.replicated("full", 6), "tiny"), 80, 8080));
         cluster.run(Duration.ofSeconds(10));
         var before = state().version();
-        cluster.node("node1", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("any", "thing");
-            return node;
-        });
+        cluster.node("node1", node -> Specs.labelled(node, "any", "thing"));
         cluster.run(Duration.ofSeconds(10));
         assertThat(state().version()).as("nothing but the label changed").isEqualTo(before + 1);
     }

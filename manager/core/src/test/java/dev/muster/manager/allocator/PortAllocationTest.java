@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import dev.muster.api.PublishMode;
 import dev.muster.api.TaskState;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -88,11 +87,7 @@ class PortAllocationTest {
                         .setProtocol(PortProtocol.PROTOCOL_UDP));
         cluster.create(spec);
         var onHost = Specs.replicated("b", 1);
-        onHost.getEndpointBuilder()
-                .addPorts(PortConfig.newBuilder()
-                        .setTargetPort(54)
-                        .setPublishedPort(54)
-                        .setPublishMode(PublishMode.PUBLISH_HOST));
+        Specs.publishedOnHost(onHost, 54, 54);
         cluster.create(onHost);
         cluster.create(Specs.published(Specs.replicated("c", 1), 54, 54));
         cluster.settle();

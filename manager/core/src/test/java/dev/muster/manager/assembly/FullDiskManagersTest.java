@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,16 +31,12 @@ class FullDiskManagersTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestNodes managers;
 
     @BeforeEach
     void none() {
         managers = new TestNodes(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

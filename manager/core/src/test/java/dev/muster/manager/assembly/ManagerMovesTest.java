@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,16 +29,12 @@ class ManagerMovesTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestNodes managers;
 
     @BeforeEach
     void none() {
         managers = new TestNodes(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     private Running moved(Running one, String name) {

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,16 +41,12 @@ class ManagersTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestNodes managers;
 
     @BeforeEach
     void none() {
         managers = new TestNodes(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.muster.api.Consequence;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
-import dev.muster.api.Mount;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RollBackStackRequest;
@@ -264,12 +263,7 @@ class RandomChangesTest {
             Specs.published(spec, 80, 8000 + 2 * random.nextInt(6));
         }
         if (random.nextInt(4) > 0) {
-            var volume = spec.getTaskBuilder()
-                    .getContainerBuilder()
-                    .addMountsBuilder()
-                    .setType(Mount.Type.VOLUME)
-                    .setSource(pick(VOLUMES))
-                    .setTarget(pick(List.of("/data", "/data", "/other")))
+            var volume = Specs.addVolume(spec, pick(VOLUMES), pick(List.of("/data", "/data", "/other")))
                     .getVolumeBuilder();
             if (random.nextBoolean()) {
                 volume.putLabels("muster.backup", "@daily");

@@ -141,12 +141,7 @@ class UnseenLossesTest {
         var spec = database("data", BACKUP);
         switch (failing) {
             case "canary" -> Specs.labelled(Specs.image(spec, "bad"), "muster.canary", "tasks=1");
-            case "pre_start" ->
-                spec.getTaskBuilder()
-                        .getContainerBuilder()
-                        .getHooksBuilder()
-                        .addPreStartBuilder()
-                        .setImage("bad");
+            case "pre_start" -> Specs.addPreStart(spec).setImage("bad");
             default -> Specs.image(spec, "bad");
         }
 

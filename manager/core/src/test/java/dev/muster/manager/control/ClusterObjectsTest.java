@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
@@ -302,43 +301,31 @@ class ClusterObjectsTest {
     @Test
     void clusterSettingsThatAreNotInForceAreRefused() {
         var spec = ClusterSpec.newBuilder().setHeartbeatPeriod(Durations.of(Duration.ofSeconds(2)));
-        var cluster = update(spec);
+        var cluster = fixture.updateCluster(spec);
         assertThat(cluster.getSpec().getHeartbeatPeriod().getSeconds()).isEqualTo(2);
         assertThat(cluster.getSpec().getAnnotations().getName()).isEqualTo("default");
 
-        assertThatThrownBy(() -> update(spec.clone().setSnapshotInterval(2_000_000)))
+        assertThatThrownBy(() -> fixture.updateCluster(spec.clone().setSnapshotInterval(2_000_000)))
                 .hasMessageContaining("invalid snapshot interval: at most 1000000");
-        assertThatThrownBy(() -> update(spec.clone().setKeepOldSnapshots(1_001)))
+        assertThatThrownBy(() -> fixture.updateCluster(spec.clone().setKeepOldSnapshots(1_001)))
                 .hasMessageContaining("at most 1000");
-        assertThatThrownBy(() -> update(spec.clone().setNodeCertExpiry(Durations.of(Duration.ofMinutes(1)))))
+        assertThatThrownBy(() ->
+                        fixture.updateCluster(spec.clone().setNodeCertExpiry(Durations.of(Duration.ofMinutes(1)))))
                 .hasMessage("minimum certificate expiry time is: 1h0m0s");
     }
 
     @Test
     void aForcedRotationOfTheRootBeginsOnceAndShowsNoKey() {
-        var shown = update(ClusterSpec.newBuilder().setCaForceRotate(1));
+        var shown = fixture.updateCluster(ClusterSpec.newBuilder().setCaForceRotate(1));
         assertThat(shown.getRootCa().hasRotation()).isTrue();
         assertThat(shown.getRootCa().getRotation().getKeyPem()).isEmpty();
         var first = rotation();
 
-        update(ClusterSpec.newBuilder().setCaForceRotate(1).setTaskHistoryLimit(2));
+        fixture.updateCluster(ClusterSpec.newBuilder().setCaForceRotate(1).setTaskHistoryLimit(2));
         assertThat(rotation()).as("another setting begins no other one").isEqualTo(first);
     }
 
     private RootRotation rotation() {
         return fixture.state().cluster().orElseThrow().getRootCa().getRotation();
-    }
-
-    private Cluster update(ClusterSpec.Builder spec) {
-        return control.clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(fixture.state()
-                                .cluster()
-                                .orElseThrow()
-                                .getMeta()
-                                .getVersion())
-                        .setSpec(spec)
-                        .build())
-                .getCluster();
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterSpec;
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CreateConfigRequest;
@@ -23,6 +24,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
@@ -121,6 +123,16 @@ public final class ControlFixture {
         if (!result.accepted()) {
             throw new AssertionError(result.message());
         }
+    }
+
+    /** Updates the cluster at its present version. */
+    public Cluster updateCluster(UpdateClusterRequest.Builder request) {
+        request.setVersion(state().cluster().orElseThrow().getMeta().getVersion());
+        return control.clusters().update(request.build()).getCluster();
+    }
+
+    public Cluster updateCluster(ClusterSpec.Builder spec) {
+        return updateCluster(UpdateClusterRequest.newBuilder().setSpec(spec));
     }
 
     /** Change sets proposed so far. */

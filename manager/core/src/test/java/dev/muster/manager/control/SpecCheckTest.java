@@ -23,6 +23,7 @@ import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.api.network.NetworkFeatures;
 import dev.muster.manager.control.service.ConstraintCheck;
+import dev.muster.manager.simulation.Specs;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -173,10 +174,7 @@ class SpecCheckTest {
                                 .setNanoCpus(500_000)),
                 bad(
                         "invalid memory value 1024: Must be at least 4MiB",
-                        s -> s.getTaskBuilder()
-                                .getResourcesBuilder()
-                                .getReservationsBuilder()
-                                .setMemoryBytes(1024)),
+                        s -> Specs.reservations(s).setMemoryBytes(1024)),
                 bad(
                         "TaskSpec: restart-delay cannot be negative",
                         s -> s.getTaskBuilder()

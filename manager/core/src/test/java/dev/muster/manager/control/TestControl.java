@@ -10,16 +10,32 @@ import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.proposal.Proposer;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 
 /** Creates a control API that cannot reach a backup target, stores no images, and knows no traffic. */
 public final class TestControl {
     private TestControl() {}
+
+    /** Without a registry. */
+    public static Control of(LocalLog log, LogSource logs, NodeChannel nodes, InstantSource clock) {
+        return of(
+                log,
+                log.states(),
+                (_, _) -> new ImageResolver.Unresolved("there is no registry"),
+                logs,
+                nodes,
+                ExternalAuthority.NONE,
+                clock,
+                new Random(1),
+                new SecureRandom());
+    }
 
     public static Control of(
             Proposer proposer,

@@ -178,7 +178,7 @@ class CandidatesTest {
         for (var name : List.of("a", "b", "c", "d", "e")) {
             var spec =
                     Specs.constrained(Specs.replicated(name, 1), CONSTRAINTS.get(random.nextInt(CONSTRAINTS.size())));
-            spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(random.nextInt(3));
+            Specs.reservations(spec).setMemoryBytes(random.nextInt(3));
             spec.getTaskBuilder()
                     .getPlacementBuilder()
                     .addAllSpread(List.of("node.labels.zone", "node.labels.rack", "node.labels.serial")

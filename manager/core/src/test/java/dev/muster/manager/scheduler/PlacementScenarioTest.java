@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Availability;
 import dev.muster.api.GenericResource;
 import dev.muster.api.NodeFailures;
-import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -34,18 +32,13 @@ class PlacementScenarioTest {
 
     /** What a task can need of a node that has one GPU, 8 GiB and 4 CPUs. */
     private static ServiceSpec.Builder needing(ServiceSpec.Builder spec, String what) {
-        var reserved = spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+        var reserved = Specs.reservations(spec);
         switch (what) {
             case "memory" -> reserved.setMemoryBytes(5L << 30);
             case "cpus" -> reserved.setNanoCpus(3_000_000_000L);
             case "gpu" ->
                 reserved.addGeneric(GenericResource.newBuilder().setKind("gpu").setDiscrete(1));
-            case "port" ->
-                spec.getEndpointBuilder()
-                        .addPorts(PortConfig.newBuilder()
-                                .setTargetPort(80)
-                                .setPublishedPort(8080)
-                                .setPublishMode(PublishMode.PUBLISH_HOST));
+            case "port" -> Specs.publishedOnHost(spec, 80, 8080);
             default -> throw new IllegalArgumentException(what);
         }
         return spec;
@@ -111,7 +104,7 @@ class PlacementScenarioTest {
         cluster.run(Duration.ofSeconds(3));
         cluster.update("a", spec -> Specs.image(spec, "v2"));
         var small = Specs.replicated("small", 1);
-        small.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(2L << 30);
+        Specs.reservations(small).setMemoryBytes(2L << 30);
         cluster.create(small);
         cluster.run(Duration.ofSeconds(5));
         assertThat(only("small", TaskState.TASK_RUNNING).getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
@@ -199,10 +192,7 @@ class PlacementScenarioTest {
         assertThat(error("db"))
                 .isEqualTo("no suitable node (scheduling constraints not satisfied on 2 nodes): no node meets"
                         + " node.labels.type==databse (no node has the label type)");
-        cluster.node("node2", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("type", "database");
-            return node;
-        });
+        cluster.node("node2", node -> Specs.labelled(node, "type", "database"));
         cluster.run(Duration.ofSeconds(10));
         assertThat(error("db"))
                 .isEqualTo("no suitable node (scheduling constraints not satisfied on 2 nodes): no node meets"

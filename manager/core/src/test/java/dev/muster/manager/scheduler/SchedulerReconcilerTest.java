@@ -9,8 +9,6 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Platform;
 import dev.muster.api.Plugin;
-import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Resources;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -56,7 +54,7 @@ class SchedulerReconcilerTest {
         node("small2", node -> withMemory(node, 2));
         node("elsewhere", node -> node);
         var spec = Specs.constrained(Specs.replicated("web", 1), "node.labels.zone == east");
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(4L << 30);
+        Specs.reservations(spec).setMemoryBytes(4L << 30);
         waiting(spec, 1);
         assertThat(explanation())
                 .isEqualTo("no suitable node (3 nodes not available for new tasks; insufficient resources on 2 nodes;"
@@ -69,10 +67,7 @@ class SchedulerReconcilerTest {
     void hasSwarmsWordsForEachFilter() {
         assertThat(alone(spec -> spec)).isEqualTo("");
         assertThat(alone(spec -> {
-                    spec.getTaskBuilder()
-                            .getResourcesBuilder()
-                            .getReservationsBuilder()
-                            .setNanoCpus(5_000_000_000L);
+                    Specs.reservations(spec).setNanoCpus(5_000_000_000L);
                     return spec;
                 }))
                 .isEqualTo("no suitable node (insufficient resources on 1 node): a task reserves 5 CPUs, and at most 4"
@@ -129,11 +124,7 @@ class SchedulerReconcilerTest {
     void hostPortsAreTakenOncePerNode() {
         nodes(2);
         var spec = Specs.replicated("web", 3);
-        spec.getEndpointBuilder()
-                .addPorts(PortConfig.newBuilder()
-                        .setTargetPort(80)
-                        .setPublishedPort(80)
-                        .setPublishMode(PublishMode.PUBLISH_HOST));
+        Specs.publishedOnHost(spec, 80, 80);
         waiting(spec, 3);
         var after = pass();
         assertThat(placed(after)).isEqualTo(Map.of("n1", 1L, "n2", 1L));
@@ -157,7 +148,7 @@ class SchedulerReconcilerTest {
     void fillsNodesUpToTheirResources() {
         nodes(2);
         var spec = Specs.replicated("web", 7);
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(3L << 30);
+        Specs.reservations(spec).setMemoryBytes(3L << 30);
         waiting(spec, 7);
         var after = pass();
         assertThat(placed(after)).isEqualTo(Map.of("n1", 2L, "n2", 2L));
@@ -174,7 +165,7 @@ class SchedulerReconcilerTest {
         try {
             node("n1", node -> withMebibytes(node, 1536));
             var spec = Specs.replicated("web", 1);
-            spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(2L << 30);
+            Specs.reservations(spec).setMemoryBytes(2L << 30);
             waiting(spec, 1);
             assertThat(explanation()).endsWith("reserves 2GiB of memory, and at most 1.5GiB is free there");
         } finally {
@@ -186,7 +177,7 @@ class SchedulerReconcilerTest {
     void doesNotRenewManyReasonsAtOnceForANumber() {
         node("n1", node -> withMebibytes(node, 1536));
         var spec = Specs.replicated("web", 200);
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(2L << 30);
+        Specs.reservations(spec).setMemoryBytes(2L << 30);
         waiting(spec, 200);
         var explained = new ClusterStateBuilder(pass())
                 .put(withMebibytes(Specs.node("n1"), 1024).build())
@@ -205,9 +196,7 @@ class SchedulerReconcilerTest {
             return node;
         });
         var spec = Specs.replicated("web", 2);
-        spec.getTaskBuilder()
-                .getResourcesBuilder()
-                .getReservationsBuilder()
+        Specs.reservations(spec)
                 .addGeneric(GenericResource.newBuilder().setKind("gpu").setDiscrete(2));
         waiting(spec, 2);
         var after = pass();
@@ -256,7 +245,7 @@ class SchedulerReconcilerTest {
         node("w1", node -> withMemory(label(node, "west"), 1));
         var spec = Specs.replicated("web", 4);
         spec.getTaskBuilder().getPlacementBuilder().addSpread("node.labels.zone");
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(1L << 30);
+        Specs.reservations(spec).setMemoryBytes(1L << 30);
         waiting(spec, 4);
         assertThat(placed(pass())).isEqualTo(Map.of("e1", 3L, "w1", 1L));
     }

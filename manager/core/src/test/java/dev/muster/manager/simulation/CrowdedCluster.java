@@ -2,7 +2,6 @@ package dev.muster.manager.simulation;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.storage.StorageCluster;
@@ -75,11 +74,7 @@ public final class CrowdedCluster {
             task.getLogDriverBuilder().setName("syslog");
         }
         if (random.nextInt(3) == 0) {
-            spec.getEndpointBuilder()
-                    .addPortsBuilder()
-                    .setPublishMode(PublishMode.PUBLISH_HOST)
-                    .setTargetPort(1)
-                    .setPublishedPort(80);
+            Specs.publishedOnHost(spec, 1, 80);
         }
         return spec;
     }

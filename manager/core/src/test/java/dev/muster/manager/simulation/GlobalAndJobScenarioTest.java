@@ -116,7 +116,7 @@ class GlobalAndJobScenarioTest {
     @Test
     void aGlobalTaskWithoutRoomWaitsAndSaysWhy() {
         var spec = Specs.global("agent");
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(16L << 30);
+        Specs.reservations(spec).setMemoryBytes(16L << 30);
         cluster.create(spec);
         cluster.run(LONG);
         assertThat(cluster.tasks("agent")).hasSize(3).allSatisfy(task -> {
@@ -129,7 +129,7 @@ class GlobalAndJobScenarioTest {
     void twoGlobalServicesThatWaitDoNotKeepEachOtherOut() {
         for (var name : List.of("one", "two")) {
             var spec = Specs.global(name);
-            spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(5L << 30);
+            Specs.reservations(spec).setMemoryBytes(5L << 30);
             cluster.create(spec);
         }
         cluster.run(LONG);

@@ -3,11 +3,9 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ class GuideScenarioTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     private final Simulation cluster = new Simulation(1);
+    private final Web web = new Web(cluster);
 
     @BeforeEach
     void threeNodes() {
@@ -28,21 +27,21 @@ class GuideScenarioTest {
 
     @Test
     void spreadsReplicasOverTheNodes() {
-        web(3);
-        assertThat(runningSlots()).containsExactly(1L, 2L, 3L);
+        web.create(3);
+        assertThat(web.runningSlots()).containsExactly(1L, 2L, 3L);
         assertThat(runningByNode()).isEqualTo(Map.of("node1", 1L, "node2", 1L, "node3", 1L));
     }
 
     @Test
     void scalesUpIntoTheNextSlotsAndDownToAnEvenSpread() {
-        web(3);
+        web.create(3);
         cluster.scale("web", 10);
         cluster.run(Duration.ofSeconds(5));
-        assertThat(runningSlots()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
+        assertThat(web.runningSlots()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
         assertThat(runningByNode().values()).containsExactlyInAnyOrder(3L, 3L, 4L);
         cluster.scale("web", 3);
         cluster.run(Duration.ofSeconds(5));
-        assertThat(runningSlots()).hasSize(3);
+        assertThat(web.runningSlots()).hasSize(3);
         assertThat(runningByNode()).isEqualTo(Map.of("node1", 1L, "node2", 1L, "node3", 1L));
         assertThat(cluster.tasks("web"))
                 .as("nothing is left of the slots that went")
@@ -51,32 +50,32 @@ class GuideScenarioTest {
 
     @Test
     void scalesUpAgainIntoTheLowestFreeSlots() {
-        web(4);
-        var gone = running().get(1);
+        web.create(4);
+        var gone = web.running().get(1);
         cluster.scale("web", 2);
         cluster.run(Duration.ofSeconds(5));
         cluster.scale("web", 4);
         cluster.run(Duration.ofSeconds(5));
         assertThat(gone).isNotNull();
-        assertThat(runningSlots()).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(web.runningSlots()).containsExactly(1L, 2L, 3L, 4L);
     }
 
     @Test
     void scalesToNothingAndBack() {
-        web(3);
+        web.create(3);
         cluster.scale("web", 0);
         cluster.run(Duration.ofSeconds(5));
         assertThat(cluster.tasks("web")).isEmpty();
         cluster.scale("web", 1);
         cluster.run(Duration.ofSeconds(5));
-        assertThat(runningSlots()).containsExactly(1L);
+        assertThat(web.runningSlots()).containsExactly(1L);
     }
 
     @Test
     void drainingANodeMovesItsTasksAtOnce() {
-        web(3);
+        web.create(3);
         cluster.trace().restart(cluster.now());
-        var moved = running().stream()
+        var moved = web.running().stream()
                 .filter(task -> task.getNodeId().equals("node2"))
                 .findFirst()
                 .orElseThrow();
@@ -98,9 +97,9 @@ class GuideScenarioTest {
 
     @Test
     void aDownNodesTasksRunElsewhereWithoutWaitingForThem() {
-        web(3);
+        web.create(3);
         cluster.trace().restart(cluster.now());
-        var slot = running().stream()
+        var slot = web.running().stream()
                 .filter(task -> task.getNodeId().equals("node3"))
                 .findFirst()
                 .orElseThrow()
@@ -115,14 +114,14 @@ class GuideScenarioTest {
             """.formatted(slot));
         cluster.nodeState("node3", NodeState.NODE_READY);
         cluster.run(Duration.ofSeconds(30));
-        assertThat(runningSlots())
+        assertThat(web.runningSlots())
                 .as("what came back with the node was stopped")
                 .containsExactly(1L, 2L, 3L);
     }
 
     @Test
     void aDisconnectedNodeKeepsWhatItHasAndGetsNothingNew() {
-        web(3);
+        web.create(3);
         cluster.trace().restart(cluster.now());
         cluster.nodeState("node3", NodeState.NODE_DISCONNECTED);
         cluster.run(LONG);
@@ -134,7 +133,7 @@ class GuideScenarioTest {
 
     @Test
     void aDownNodesTasksAreGivenUpAfterADay() {
-        web(3);
+        web.create(3);
         cluster.nodeState("node3", NodeState.NODE_DOWN);
         cluster.run(Duration.ofHours(23));
         assertThat(observed("node3")).containsExactly(TaskState.TASK_RUNNING);
@@ -148,7 +147,7 @@ class GuideScenarioTest {
             cluster.put(Specs.node("empty" + i).build());
             cluster.nodeState("empty" + i, NodeState.NODE_DOWN);
         }
-        web(3);
+        web.create(3);
         cluster.nodeState("node3", NodeState.NODE_DOWN);
         cluster.run(Duration.ofHours(25));
         assertThat(observed("node3")).containsExactly(TaskState.TASK_ORPHANED);
@@ -156,13 +155,13 @@ class GuideScenarioTest {
 
     @Test
     void aRemovedNodesReplicasMoveAndItsGlobalTasksGo() {
-        web(3);
+        web.create(3);
         cluster.create(Specs.global("agent"));
         cluster.run(Duration.ofSeconds(5));
         cluster.nodeState("node3", NodeState.NODE_DOWN);
         cluster.removeNode("node3");
         cluster.run(Duration.ofSeconds(30));
-        assertThat(runningSlots()).containsExactly(1L, 2L, 3L);
+        assertThat(web.runningSlots()).containsExactly(1L, 2L, 3L);
         assertThat(runningByNode().keySet()).containsExactly("node1", "node2");
         assertThat(cluster.tasks("agent")).extracting(Task::getNodeId).containsExactly("node1", "node2");
     }
@@ -173,7 +172,7 @@ class GuideScenarioTest {
         cluster.settle();
         cluster.create(Specs.published(Specs.on(Specs.replicated("web", 3), "frontend"), 80, 80));
         cluster.run(Duration.ofSeconds(5));
-        assertThat(running()).allMatch(task -> task.getNetworksCount() == 2);
+        assertThat(web.running()).allMatch(task -> task.getNetworksCount() == 2);
         cluster.remove("web");
         cluster.removeNetwork("frontend");
         cluster.run(Duration.ofSeconds(5));
@@ -189,12 +188,12 @@ class GuideScenarioTest {
 
     @Test
     void aNodeThatNoLongerMeetsTheConstraintsLosesItsTasks() {
-        cluster.node("node1", node -> label(node, "east"));
-        cluster.node("node2", node -> label(node, "east"));
+        cluster.node("node1", node -> Specs.labelled(node, "zone", "east"));
+        cluster.node("node2", node -> Specs.labelled(node, "zone", "east"));
         cluster.create(Specs.constrained(Specs.replicated("web", 2), "node.labels.zone == east"));
         cluster.run(Duration.ofSeconds(5));
         assertThat(runningByNode().keySet()).containsExactly("node1", "node2");
-        cluster.node("node1", node -> label(node, "west"));
+        cluster.node("node1", node -> Specs.labelled(node, "zone", "west"));
         cluster.run(Duration.ofSeconds(20));
         assertThat(runningByNode()).isEqualTo(Map.of("node2", 2L));
         assertThat(cluster.tasks("web"))
@@ -204,30 +203,9 @@ class GuideScenarioTest {
                         assertThat(task.getStatus().getErr()).isEqualTo("assigned node no longer meets constraints"));
     }
 
-    private static Node.Builder label(Node.Builder node, String zone) {
-        node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", zone);
-        return node;
-    }
-
-    private void web(long replicas) {
-        cluster.create(Specs.replicated("web", replicas));
-        cluster.run(Duration.ofSeconds(5));
-        assertThat(running()).hasSize((int) replicas);
-    }
-
-    private List<Task> running() {
-        return cluster.tasks("web").stream()
-                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING && SlotTasks.alive(task))
-                .toList();
-    }
-
-    private List<Long> runningSlots() {
-        return running().stream().map(Task::getSlot).toList();
-    }
-
     private Map<String, Long> runningByNode() {
         var counts = new TreeMap<String, Long>();
-        running().forEach(task -> counts.merge(task.getNodeId(), 1L, Long::sum));
+        web.running().forEach(task -> counts.merge(task.getNodeId(), 1L, Long::sum));
         return counts;
     }
 

@@ -13,7 +13,6 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateConfig.FailureAction;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
@@ -157,9 +156,7 @@ class KeptUnhealthyScenarioTest {
                 "node1",
                 node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.V0_2_0)));
         var service = cluster.service("web");
-        var request = UpdateServiceRequest.newBuilder()
-                .setId(service.getId())
-                .setVersion(service.getMeta().getVersion())
+        var request = Specs.updateOf(service)
                 .setSpec(Specs.labelled(service.getSpec().toBuilder(), "muster.unhealthy", "keep"));
 
         assertThatThrownBy(() -> cluster.control().services().update(request.build()))

@@ -1,30 +1,22 @@
 package dev.muster.manager.simulation;
 
+import static dev.muster.manager.simulation.Web.A_WHILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.NodeState;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An old task that has crashed while its successor was being prepared comes back if the update cannot proceed. */
 class LostPredecessorScenarioTest {
-    private static final Duration A_WHILE = Duration.ofMinutes(2);
-
     private final Simulation cluster = new Simulation(8);
     private final Web web = new Web(cluster);
-
-    private void change(UnaryOperator<ServiceSpec.Builder> spec) {
-        cluster.update("web", spec);
-        cluster.run(A_WHILE);
-    }
 
     /** Leaves the slot with only a new task, which is being prepared on the only node that it can use: node3. */
     private void crashDuringPreparation(UpdateConfig.Order order, long historyLimit) {
@@ -34,7 +26,7 @@ class LostPredecessorScenarioTest {
                 .build());
         cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
         web.create(1, Specs.update(1, Duration.ZERO).setOrder(order));
-        change(spec -> Specs.constrained(Specs.image(spec, "v2"), "node.id == node3"));
+        web.change(spec -> Specs.constrained(Specs.image(spec, "v2"), "node.id == node3"));
         cluster.crash(web.running().getFirst());
         cluster.run(A_WHILE);
         assertThat(web.running()).isEmpty();
@@ -65,11 +57,7 @@ class LostPredecessorScenarioTest {
             own.run(Duration.ofMillis(millis));
             own.update("web", spec -> {
                 if (hook) {
-                    spec.getTaskBuilder()
-                            .getContainerBuilder()
-                            .getHooksBuilder()
-                            .addPreStartBuilder()
-                            .addCommand("migrate");
+                    Specs.addPreStart(spec).addCommand("migrate");
                 }
                 return Specs.image(spec, "gone");
             });
@@ -105,7 +93,7 @@ class LostPredecessorScenarioTest {
         cluster.run(A_WHILE);
         assertThat(web.images()).containsExactly("v1");
 
-        change(spec -> Specs.image(spec, "v3"));
+        web.change(spec -> Specs.image(spec, "v3"));
         assertThat(cluster.tasks("web")).hasSize(1);
     }
 
@@ -114,7 +102,7 @@ class LostPredecessorScenarioTest {
     void whenAFurtherUpdateFailsToo(UpdateConfig.Order order) {
         crashDuringPreparation(order, 5);
         cluster.agents().image("v3", new ToyAgents.Behaviour.Hangs());
-        change(spec -> Specs.image(spec, "v3"));
+        web.change(spec -> Specs.image(spec, "v3"));
         cluster.agents().image("v2", new ToyAgents.Behaviour.IsRejected());
         cluster.agents().image("v3", new ToyAgents.Behaviour.IsRejected());
         cluster.run(A_WHILE);

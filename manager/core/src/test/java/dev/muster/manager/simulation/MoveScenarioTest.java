@@ -138,10 +138,7 @@ class MoveScenarioTest {
         cluster.run(Duration.ofSeconds(2));
         cluster.agents().image("v1", new ToyAgents.Behaviour.Runs());
         // An unrelated change to the drained node.
-        cluster.node(old.getNodeId(), node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("why", "repair");
-            return node;
-        });
+        cluster.node(old.getNodeId(), node -> Specs.labelled(node, "why", "repair"));
         cluster.settle();
         return old;
     }
@@ -155,10 +152,7 @@ class MoveScenarioTest {
         cluster.create(spec);
         cluster.run(Duration.ofSeconds(5));
         cluster.trace().restart(cluster.now());
-        cluster.node(web.running().getFirst().getNodeId(), node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", "west");
-            return node;
-        });
+        cluster.node(web.running().getFirst().getNodeId(), node -> Specs.labelled(node, "zone", "west"));
         cluster.run(Web.LONG);
         assertThat(cluster.trace().text()).isEqualTo("""
               0 s  web.1b created, to be ready
@@ -188,9 +182,7 @@ class MoveScenarioTest {
             cluster.put(node.build());
         }
         var spec = Specs.replicated("web", 2);
-        spec.getTaskBuilder()
-                .getResourcesBuilder()
-                .getReservationsBuilder()
+        Specs.reservations(spec)
                 .addGeneric(GenericResource.newBuilder().setKind("gpu").setDiscrete(1));
         cluster.create(Specs.constrained(spec, "node.id == node1"));
         cluster.run(Duration.ofSeconds(5));
@@ -218,7 +210,7 @@ class MoveScenarioTest {
     void aSmallerNodeKeepsWhatStillFits() {
         cluster.nodes(2);
         var spec = Specs.replicated("web", 4);
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(3L << 30);
+        Specs.reservations(spec).setMemoryBytes(3L << 30);
         cluster.create(spec);
         cluster.run(Duration.ofSeconds(5));
         cluster.node("node1", node -> {

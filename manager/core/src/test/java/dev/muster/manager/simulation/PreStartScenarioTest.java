@@ -7,7 +7,6 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stopped;
@@ -260,11 +259,7 @@ class PreStartScenarioTest {
     @Test
     void sharesTheNodeOfItsVolumeWithATaskThatFillsIt() {
         var spec = Specs.published(steps(Specs.replicated("web", 1), "migrates"), 80, 80);
-        spec.getEndpointBuilder()
-                .addPortsBuilder()
-                .setTargetPort(81)
-                .setPublishedPort(81)
-                .setPublishMode(PublishMode.PUBLISH_HOST);
+        Specs.publishedOnHost(spec, 81, 81);
         var task = spec.getTaskBuilder();
         task.getContainerBuilder().addMountsBuilder().setType(Mount.Type.VOLUME).setSource("data");
         task.getPlacementBuilder().setMaxReplicas(1);

@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import static dev.muster.manager.simulation.Web.A_WHILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PreparedUpdateScenarioTest {
     private static final String TIGHT = "dev.muster.manager.simulation.TightUpdateScenarioTest#tight";
     private static final String NOWHERE = "node.labels.no == where";
-    private static final Duration A_WHILE = Duration.ofMinutes(2);
 
     private final Simulation cluster = new Simulation(8);
     private final Web web = new Web(cluster);
@@ -46,11 +46,6 @@ class PreparedUpdateScenarioTest {
 
     private static UpdateConfig.Builder oneByOne() {
         return Specs.update(1, Duration.ZERO);
-    }
-
-    private void change(UnaryOperator<ServiceSpec.Builder> spec) {
-        cluster.update("web", spec);
-        cluster.run(A_WHILE);
     }
 
     private List<String> ids() {
@@ -73,7 +68,7 @@ class PreparedUpdateScenarioTest {
         cluster.create(tight.apply(Specs.replicated("web", 3).setUpdate(oneByOne())));
         cluster.run(A_WHILE);
         var before = ids();
-        change(spec -> Specs.image(spec, "gone"));
+        web.change(spec -> Specs.image(spec, "gone"));
         assertThat(web.status()).isEqualTo(UpdateStatus.State.PAUSED);
         assertThat(ids()).isEqualTo(before);
 
@@ -83,7 +78,7 @@ class PreparedUpdateScenarioTest {
                 .hasSizeGreaterThanOrEqualTo(2)
                 .extracting(Task::getSlot)
                 .doesNotHaveDuplicates());
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
     }
@@ -94,11 +89,11 @@ class PreparedUpdateScenarioTest {
         cluster.create(tight.apply(Specs.global("web").setUpdate(oneByOne())));
         cluster.run(A_WHILE);
         var before = ids();
-        change(spec -> Specs.image(spec, "gone"));
+        web.change(spec -> Specs.image(spec, "gone"));
         assertThat(ids()).isEqualTo(before);
         assertThat(Counts.of(cluster.state(), cluster.service("web")).getDesired())
                 .isEqualTo(3);
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
     }
 
@@ -107,7 +102,7 @@ class PreparedUpdateScenarioTest {
     void theTasksStaySpread(long parallelism) {
         web.create(6, Specs.update(parallelism, Duration.ZERO));
         var before = web.running().stream().map(Task::getNodeId).toList();
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.running()).extracting(Task::getNodeId).containsExactlyInAnyOrderElementsOf(before);
         // The old node only breaks a tie, so slots that are all placed in one pass may trade their nodes.
         if (parallelism > 0) {
@@ -121,7 +116,7 @@ class PreparedUpdateScenarioTest {
         web.create(2, oneByOne().setOrder(order));
         var before = ids();
         cluster.always(() -> assertThat(ids()).isEqualTo(before));
-        change(spec -> Specs.constrained(spec, NOWHERE));
+        web.change(spec -> Specs.constrained(spec, NOWHERE));
         assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
         cluster.rollBack("web");
         cluster.run(A_WHILE);
@@ -138,7 +133,7 @@ class PreparedUpdateScenarioTest {
         web.create(2, oneByOne().setOrder(order));
         for (var broken : List.<UnaryOperator<ServiceSpec.Builder>>of(
                 spec -> Specs.image(spec, "gone"), spec -> Specs.constrained(Specs.image(spec, "v2"), NOWHERE))) {
-            change(broken);
+            web.change(broken);
             var status = web.status();
             web.running().forEach(cluster::crash);
             cluster.run(A_WHILE);
@@ -157,7 +152,7 @@ class PreparedUpdateScenarioTest {
     @CsvSource({"STOP_FIRST,true", "STOP_FIRST,false", "START_FIRST,true", "START_FIRST,false"})
     void anOldTaskThatIsLostDuringAPreparationComesBackWhenThatFails(UpdateConfig.Order order, boolean crashes) {
         web.create(1, oneByOne().setOrder(order));
-        change(spec -> Specs.image(spec, "stuck"));
+        web.change(spec -> Specs.image(spec, "stuck"));
         var old = web.running().getFirst();
         if (crashes) {
             cluster.crash(old);
@@ -171,7 +166,7 @@ class PreparedUpdateScenarioTest {
         assertThat(ids()).doesNotContain(old.getId());
         assertThat(web.status()).isEqualTo(UpdateStatus.State.PAUSED);
 
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.images()).containsExactly("v2");
     }
 
@@ -181,7 +176,7 @@ class PreparedUpdateScenarioTest {
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         cluster.create(spec);
         cluster.run(A_WHILE);
-        change(next -> Specs.image(next, "stuck"));
+        web.change(next -> Specs.image(next, "stuck"));
         cluster.crash(web.running().getFirst());
         cluster.run(A_WHILE);
         cluster.agents().image("stuck", new ToyAgents.Behaviour.IsRejected());
@@ -193,7 +188,7 @@ class PreparedUpdateScenarioTest {
     void aSlowPreparationDoesNotUseUpTheTimeForStopping() {
         web.create(1, oneByOne());
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(8));
-        change(spec -> Specs.image(spec, "stuck"));
+        web.change(spec -> Specs.image(spec, "stuck"));
         assertThat(web.images()).containsExactly("v1");
         cluster.agents().image("stuck", new ToyAgents.Behaviour.Runs());
         cluster.trace().restart(cluster.now());
@@ -208,7 +203,7 @@ class PreparedUpdateScenarioTest {
     @Test
     void theNodesOfTheNextBatchPullAhead() {
         web.create(6, Specs.update(2, Duration.ZERO));
-        change(spec -> Specs.image(spec, "stuck"));
+        web.change(spec -> Specs.image(spec, "stuck"));
         assertThat(web.running()).extracting(Task::getNextRevision).containsExactly(0L, 0L, 2L, 2L, 0L, 0L);
     }
 
@@ -235,7 +230,7 @@ class PreparedUpdateScenarioTest {
         int most = web.running().size();
         cluster.scale("web", most);
         cluster.run(A_WHILE);
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.images()).hasSize(most).hasSizeBetween(2, 14).containsOnly("v2");
     }
 
@@ -249,7 +244,7 @@ class PreparedUpdateScenarioTest {
         }
         cluster.create(hostPort(Specs.replicated("web", 1), 80));
         cluster.run(A_WHILE);
-        change(spec -> Specs.image(spec, "stuck"));
+        web.change(spec -> Specs.image(spec, "stuck"));
         assertThat(web.running()).isEmpty();
     }
 
@@ -272,12 +267,9 @@ class PreparedUpdateScenarioTest {
     void anUpdateOfTasksWithoutANodeIsCompleteOnlyWhenTheyRun() {
         cluster.create(Specs.constrained(Specs.replicated("web", 1), NOWHERE));
         cluster.run(A_WHILE);
-        change(spec -> Specs.image(spec, "v2"));
+        web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
-        cluster.node("node1", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("no", "where");
-            return node;
-        });
+        cluster.node("node1", node -> Specs.labelled(node, "no", "where"));
         cluster.run(A_WHILE);
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
     }
@@ -285,7 +277,7 @@ class PreparedUpdateScenarioTest {
     @Test
     void replicasThatAnUpdateAddsHaveToRunToo() {
         web.create(1, oneByOne());
-        change(spec -> {
+        web.change(spec -> {
             spec.getReplicatedBuilder().setReplicas(4);
             spec.getTaskBuilder().getPlacementBuilder().setMaxReplicas(1);
             return Specs.image(spec, "v2");

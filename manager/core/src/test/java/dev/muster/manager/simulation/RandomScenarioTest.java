@@ -120,7 +120,7 @@ class RandomScenarioTest {
         if (random.nextInt(3) == 0) {
             Specs.published(spec, 80, 0);
         }
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(512L << 20);
+        Specs.reservations(spec).setMemoryBytes(512L << 20);
         cluster.create(spec.setUpdate(Specs.update(random.nextInt(3), Duration.ofSeconds(random.nextInt(4)))
                 .setOrder(UpdateConfig.Order.forNumber(random.nextInt(2)))
                 .setFailureAction(UpdateConfig.FailureAction.forNumber(random.nextInt(3)))));

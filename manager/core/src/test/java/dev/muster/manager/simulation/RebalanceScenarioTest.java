@@ -109,10 +109,7 @@ class RebalanceScenarioTest {
         spec.getTaskBuilder().getPlacementBuilder().addSpread("node.labels.zone");
         crowded(spec);
         join("node4");
-        cluster.node("node3", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", "b");
-            return node;
-        });
+        cluster.node("node3", node -> Specs.labelled(node, "zone", "b"));
         cluster.run(LONG);
         assertThat(spread()).containsExactly(2, 2, 4, 0);
     }
@@ -153,7 +150,7 @@ class RebalanceScenarioTest {
     void roomGoesToThePendingTaskWithTheHighestPriority() {
         for (int priority : List.of(3, -1, 9, 0, 5)) {
             var spec = Specs.labelled(Specs.replicated("p" + priority, 1), "muster.priority", "" + priority);
-            spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(8L << 30);
+            Specs.reservations(spec).setMemoryBytes(8L << 30);
             cluster.create(spec);
         }
         for (var name : List.of("p9", "p5", "p3", "p0", "p-1")) {

@@ -7,11 +7,9 @@ import dev.muster.api.Durations;
 import dev.muster.api.NodeState;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +20,7 @@ class RestartScenarioTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     private final Simulation cluster = new Simulation(1);
+    private final Web web = new Web(cluster);
 
     @BeforeEach
     void threeNodes() {
@@ -62,7 +61,7 @@ class RestartScenarioTest {
         assertThat(cluster.tasks("web")).as("a new leader does not start over").hasSize(4);
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(LONG);
-        assertThat(runningSlots()).as("a new version is tried").containsExactly(1L);
+        assertThat(web.runningSlots()).as("a new version is tried").containsExactly(1L);
     }
 
     @Test
@@ -85,19 +84,19 @@ class RestartScenarioTest {
         cluster.update("web", spec -> Specs.image(spec, "v1"));
         cluster.run(Duration.ofSeconds(5));
         for (int i = 0; i < 4; i++) {
-            var node = running().getFirst().getNodeId();
+            var node = web.running().getFirst().getNodeId();
             cluster.availability(node, Availability.AVAILABILITY_DRAIN);
             cluster.run(Duration.ofSeconds(10));
             cluster.availability(node, Availability.AVAILABILITY_ACTIVE);
             cluster.run(Duration.ofSeconds(10));
-            assertThat(runningSlots()).containsExactly(1L);
+            assertThat(web.runningSlots()).containsExactly(1L);
         }
     }
 
     @Test
     void startsAReplacementAfterAMinuteEvenIfTheOldTaskDoesNotStop() {
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofMinutes(10));
-        web(1);
+        web.create(1);
         cluster.trace().restart(cluster.now());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(Duration.ofSeconds(90));
@@ -144,13 +143,13 @@ class RestartScenarioTest {
             return spec;
         });
         cluster.run(Duration.ofSeconds(5));
-        assertThat(running()).as("a slot that was given up is used again").hasSize(1);
+        assertThat(web.running()).as("a slot that was given up is used again").hasSize(1);
     }
 
     @Test
     void aReplacementOfATaskThatWaitsGoesOnWaiting() {
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(20));
-        web(1);
+        web.create(1);
         cluster.trace().restart(cluster.now());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(Duration.ofSeconds(2));
@@ -168,8 +167,8 @@ class RestartScenarioTest {
     @Test
     void anUpdateWaitsForTheTaskThatRunsThoughAnotherWasLostWithItsNode() {
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(20));
-        web(1);
-        cluster.nodeState(running().getFirst().getNodeId(), NodeState.NODE_DOWN);
+        web.create(1);
+        cluster.nodeState(web.running().getFirst().getNodeId(), NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(10));
         cluster.trace().restart(cluster.now());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
@@ -215,21 +214,5 @@ class RestartScenarioTest {
         var spec = Specs.image(Specs.replicated("web", 1), "crash");
         spec.getTaskBuilder().setRestart(Specs.restart(condition, delay, attempts));
         return spec;
-    }
-
-    private void web(long replicas) {
-        cluster.create(Specs.replicated("web", replicas));
-        cluster.run(Duration.ofSeconds(5));
-        assertThat(running()).hasSize((int) replicas);
-    }
-
-    private List<Long> runningSlots() {
-        return running().stream().map(Task::getSlot).toList();
-    }
-
-    private List<Task> running() {
-        return cluster.tasks("web").stream()
-                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING && SlotTasks.alive(task))
-                .toList();
     }
 }

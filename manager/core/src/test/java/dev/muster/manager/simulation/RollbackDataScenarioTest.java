@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Dependency;
 import dev.muster.api.HealthProblem;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
@@ -28,11 +27,7 @@ class RollbackDataScenarioTest extends StackScenario {
     void runsNoMigrationAndSaysThatOneHasRun() {
         for (var version : List.of("ends", "ends-too")) {
             var api = service("api", "after-" + version);
-            api.getTaskBuilder()
-                    .getContainerBuilder()
-                    .getHooksBuilder()
-                    .addPreStartBuilder()
-                    .setImage(version);
+            Specs.addPreStart(api).setImage(version);
             deploy(
                     version,
                     api,
@@ -140,14 +135,7 @@ class RollbackDataScenarioTest extends StackScenario {
 
     private static ServiceSpec.Builder database(String volume, String node) {
         var db = Specs.constrained(Specs.replicated("shop_db", 1), "node.hostname==" + node);
-        db.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource(volume)
-                .setTarget("/data")
-                .getVolumeBuilder()
-                .putLabels("muster.backup", "@daily");
+        Specs.addVolume(db, volume, "/data").getVolumeBuilder().putLabels("muster.backup", "@daily");
         return db;
     }
 

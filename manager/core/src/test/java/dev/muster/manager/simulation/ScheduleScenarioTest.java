@@ -188,11 +188,7 @@ class ScheduleScenarioTest {
     @Test
     void aRunFailsIfPreStartHasFailed() {
         var spec = everyMinute("bad", "late=1h");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .addCommand("migrate");
+        Specs.addPreStart(spec).addCommand("migrate");
         cluster.create(spec);
         until(70);
         assertThat(results())

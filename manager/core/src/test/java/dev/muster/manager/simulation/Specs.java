@@ -6,6 +6,8 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.GlobalMode;
+import dev.muster.api.Hook;
+import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
@@ -14,13 +16,16 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Platform;
 import dev.muster.api.PortConfig;
+import dev.muster.api.PublishMode;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.Resources;
 import dev.muster.api.RestartPolicy;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateServiceRequest;
 import java.time.Duration;
 
 /** Short builders of services and nodes, for tests. */
@@ -74,6 +79,39 @@ public final class Specs {
         return spec;
     }
 
+    public static ServiceSpec.Builder publishedOnHost(ServiceSpec.Builder spec, int target, int published) {
+        spec.getEndpointBuilder()
+                .addPortsBuilder()
+                .setTargetPort(target)
+                .setPublishedPort(published)
+                .setPublishMode(PublishMode.PUBLISH_HOST);
+        return spec;
+    }
+
+    public static Mount.Builder addVolume(ServiceSpec.Builder spec, String source, String target) {
+        return spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource(source)
+                .setTarget(target);
+    }
+
+    public static Hook.Builder addPreStart(ServiceSpec.Builder spec) {
+        return spec.getTaskBuilder().getContainerBuilder().getHooksBuilder().addPreStartBuilder();
+    }
+
+    public static Resources.Builder reservations(ServiceSpec.Builder spec) {
+        return spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+    }
+
+    /** A request to update this version of the service, still without a spec. */
+    public static UpdateServiceRequest.Builder updateOf(Service service) {
+        return UpdateServiceRequest.newBuilder()
+                .setId(service.getId())
+                .setVersion(service.getMeta().getVersion());
+    }
+
     public static RestartPolicy restart(RestartPolicy.Condition condition, Duration delay, long maxAttempts) {
         return RestartPolicy.newBuilder()
                 .setCondition(condition)
@@ -111,5 +149,10 @@ public final class Specs {
                                 .setMemoryBytes(8L << 30)))
                 .setStatus(
                         NodeStatus.newBuilder().setState(NodeState.NODE_READY).setAddress("192.0.2.1"));
+    }
+
+    public static Node.Builder labelled(Node.Builder node, String key, String value) {
+        node.getSpecBuilder().getAnnotationsBuilder().putLabels(key, value);
+        return node;
     }
 }

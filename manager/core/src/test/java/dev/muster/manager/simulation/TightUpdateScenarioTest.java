@@ -3,8 +3,6 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
@@ -35,25 +33,15 @@ class TightUpdateScenarioTest {
                     return spec;
                 }),
                 Named.of("host port", spec -> {
-                    spec.getEndpointBuilder()
-                            .addPorts(PortConfig.newBuilder()
-                                    .setTargetPort(80)
-                                    .setPublishedPort(8099)
-                                    .setPublishMode(PublishMode.PUBLISH_HOST));
+                    Specs.publishedOnHost(spec, 80, 8099);
                     return spec;
                 }),
                 Named.of("memory", spec -> {
-                    spec.getTaskBuilder()
-                            .getResourcesBuilder()
-                            .getReservationsBuilder()
-                            .setMemoryBytes(5L << 30);
+                    Specs.reservations(spec).setMemoryBytes(5L << 30);
                     return spec;
                 }),
                 Named.of("cpus", spec -> {
-                    spec.getTaskBuilder()
-                            .getResourcesBuilder()
-                            .getReservationsBuilder()
-                            .setNanoCpus(2_100_000_000L);
+                    Specs.reservations(spec).setNanoCpus(2_100_000_000L);
                     return spec;
                 }));
     }
@@ -179,7 +167,7 @@ class TightUpdateScenarioTest {
         cluster.create(Specs.replicated("web", 3).setUpdate(startFirst()));
         cluster.run(Duration.ofSeconds(5));
         cluster.update("web", spec -> {
-            spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(9L << 30);
+            Specs.reservations(spec).setMemoryBytes(9L << 30);
             return spec;
         });
         cluster.run(Web.LONG);

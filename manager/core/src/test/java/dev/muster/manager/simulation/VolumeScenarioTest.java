@@ -291,12 +291,7 @@ class VolumeScenarioTest {
     private static ServiceSpec.Builder mounting(String name, long replicas, String... volumes) {
         var spec = Specs.replicated(name, replicas);
         for (var volume : volumes) {
-            spec.getTaskBuilder()
-                    .getContainerBuilder()
-                    .addMountsBuilder()
-                    .setType(Mount.Type.VOLUME)
-                    .setSource(volume)
-                    .setTarget("/" + volume);
+            Specs.addVolume(spec, volume, "/" + volume);
         }
         return spec;
     }

@@ -2,6 +2,7 @@ package dev.muster.manager.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
@@ -9,10 +10,12 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A replicated service called web in a simulated cluster, and its updates. */
 final class Web {
     static final Duration LONG = Duration.ofMinutes(10);
+    static final Duration A_WHILE = Duration.ofMinutes(2);
 
     private final Simulation cluster;
 
@@ -21,8 +24,16 @@ final class Web {
     }
 
     /** Creates it and waits until it runs. */
+    void create(long replicas) {
+        create(Specs.replicated("web", replicas), replicas);
+    }
+
     void create(long replicas, UpdateConfig.Builder update) {
-        cluster.create(Specs.replicated("web", replicas).setUpdate(update));
+        create(Specs.replicated("web", replicas).setUpdate(update), replicas);
+    }
+
+    private void create(ServiceSpec.Builder spec, long replicas) {
+        cluster.create(spec);
         cluster.run(Duration.ofSeconds(5));
         assertThat(running()).hasSize((int) replicas);
     }
@@ -32,6 +43,11 @@ final class Web {
         cluster.trace().restart(cluster.now());
         cluster.update("web", spec -> Specs.image(spec, image));
         cluster.run(LONG);
+    }
+
+    void change(UnaryOperator<ServiceSpec.Builder> spec) {
+        cluster.update("web", spec);
+        cluster.run(A_WHILE);
     }
 
     UpdateStatus.State status() {
@@ -50,5 +66,9 @@ final class Web {
                 .map(task ->
                         cluster.state().revision(task).getTask().getContainer().getImage())
                 .toList();
+    }
+
+    List<Long> runningSlots() {
+        return running().stream().map(Task::getSlot).toList();
     }
 }

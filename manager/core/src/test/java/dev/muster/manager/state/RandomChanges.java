@@ -39,15 +39,9 @@ final class RandomChanges {
 
     private final RandomGenerator random;
     private int created;
-    private int refused;
 
     RandomChanges(RandomGenerator random) {
         this.random = random;
-    }
-
-    /** Steps that met another one in their change set. */
-    int refused() {
-        return refused;
     }
 
     ChangeSet next(ClusterState state) {
@@ -58,7 +52,6 @@ final class RandomChanges {
                 step(state, changes);
             } catch (IllegalStateException e) {
                 // Two steps met on one object: the builder refused the second.
-                refused++;
             }
         }
         any(state, Kind.KIND_NODE).ifPresent(node -> {

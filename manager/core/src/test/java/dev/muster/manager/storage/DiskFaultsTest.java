@@ -60,12 +60,7 @@ class DiskFaultsTest extends DiskScenario {
         removeService();
         home.boot(new SimulatedDisk());
         var spec = database("10s");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("check");
+        Specs.addPreStart(spec).setImage("migrate").addCommand("check");
         simulation.create(spec);
         pass(5);
         var step = simulation.tasks("db").stream()

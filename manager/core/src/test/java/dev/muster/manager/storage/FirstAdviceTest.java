@@ -334,12 +334,7 @@ class FirstAdviceTest extends DiskScenario {
         removeService();
         home.disconnect();
         var spec = withoutCopies();
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("check");
+        Specs.addPreStart(spec).setImage("migrate").addCommand("check");
         simulation.create(spec);
         simulation.run(Hooks.DEFAULT_TIMEOUT.multipliedBy(2));
 

@@ -12,7 +12,6 @@ import dev.muster.api.CancelStorageOperationRequest;
 import dev.muster.api.MoveNodeVolumesRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ReceiveWork;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.StorageReport;
@@ -160,11 +159,7 @@ class MovesTest {
             assertThat(cluster.work(to)).singleElement().matches(StorageWork::hasReceive);
         }
         cluster.simulation.update("db", spec -> {
-            spec.getTaskBuilder()
-                    .getContainerBuilder()
-                    .getHooksBuilder()
-                    .addPreStartBuilder()
-                    .setImage("migrates");
+            Specs.addPreStart(spec).setImage("migrates");
             return Specs.image(spec, "db:2");
         });
         cluster.run(Duration.ofSeconds(5));
@@ -189,11 +184,7 @@ class MovesTest {
     @Test
     void aMoveIsRefusedIfAPortIsTakenThere() {
         var spec = mounting(replicated("db", 1), "data", Map.of());
-        spec.getEndpointBuilder()
-                .addPortsBuilder()
-                .setPublishMode(PublishMode.PUBLISH_HOST)
-                .setTargetPort(1)
-                .setPublishedPort(5432);
+        Specs.publishedOnHost(spec, 1, 5432);
         cluster.deploy(spec);
         var to = cluster.other(cluster.task("db").getNodeId());
         var id = cluster.move("data", to).getOperations(0).getId();

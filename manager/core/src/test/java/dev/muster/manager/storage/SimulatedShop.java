@@ -44,20 +44,10 @@ final class SimulatedShop {
         if (withLogs) {
             StorageCluster.mounting(database, SimulatedDisks.LOGS, Map.of());
         }
-        database.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("check");
+        Specs.addPreStart(database).setImage("migrate").addCommand("check");
         var app = Specs.labelled(
                 Specs.image(Specs.replicated("shop_app", 2), "app:" + release), "muster.canary", "tasks=1");
-        app.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrate")
-                .addCommand("migrate");
+        Specs.addPreStart(app).setImage("migrate").addCommand("migrate");
         var request = ApplyStackRequest.newBuilder().setPrune(prune).setResolveImage(ResolveImage.NEVER);
         request.getStackBuilder().setNamespace("shop").addServices(database).addServices(app);
         control.stacks().apply(request.build());

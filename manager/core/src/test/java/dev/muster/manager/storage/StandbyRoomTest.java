@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Availability;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
@@ -36,17 +35,12 @@ class StandbyRoomTest {
         PORT;
 
         ServiceSpec.Builder in(ServiceSpec.Builder spec) {
-            var reserved = spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+            var reserved = Specs.reservations(spec);
             switch (this) {
                 case MEMORY -> reserved.setMemoryBytes(5L << 30);
                 case CPU -> reserved.setNanoCpus(3_000_000_000L);
                 case GENERIC -> reserved.addGenericBuilder().setKind("licence").setDiscrete(1);
-                case PORT ->
-                    spec.getEndpointBuilder()
-                            .addPortsBuilder()
-                            .setPublishMode(PublishMode.PUBLISH_HOST)
-                            .setTargetPort(1)
-                            .setPublishedPort(81);
+                case PORT -> Specs.publishedOnHost(spec, 1, 81);
             }
             return spec;
         }

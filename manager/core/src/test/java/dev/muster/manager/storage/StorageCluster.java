@@ -1,7 +1,6 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Mount;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -18,6 +17,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.storage.VolumeOperations;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.util.List;
@@ -69,14 +69,7 @@ public final class StorageCluster {
     }
 
     public static ServiceSpec.Builder mounting(ServiceSpec.Builder spec, String volume, Map<String, String> labels) {
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource(volume)
-                .setTarget("/" + volume)
-                .getVolumeBuilder()
-                .putAllLabels(labels);
+        Specs.addVolume(spec, volume, "/" + volume).getVolumeBuilder().putAllLabels(labels);
         return spec;
     }
 

@@ -17,23 +17,18 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.TestControl;
-import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
-import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,16 +39,11 @@ class ActionsTest {
     private final LocalLog log = new LocalLog(states);
     private final Control control = TestControl.of(
             log,
-            states,
-            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
             (_, _, _) -> {},
             _ -> {
                 throw ControlFailure.unavailable("there are no containers");
             },
-            ExternalAuthority.NONE,
-            () -> Simulation.START,
-            new Random(1),
-            new SecureRandom());
+            () -> Simulation.START);
     private final Router router = Actions.addTo(new Router(new Gate(_ -> HttpCaller.ROOT)), () -> control, () -> {});
 
     @BeforeEach
@@ -79,9 +69,7 @@ class ActionsTest {
 
     private JsonNode post(String path, Object fields) {
         try {
-            var exchange = new AskedExchange("POST", path, Map.of(), JSON.writeValueAsString(fields));
-            router.handle(exchange);
-            return JSON.readTree(exchange.answer());
+            return JSON.readTree(TestPages.post(router, path, fields));
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -165,13 +153,7 @@ class ActionsTest {
     }
 
     private String preview(Map<String, String> form) {
-        try {
-            var exchange = new AskedExchange("POST", "/do/preview", Map.of(), JSON.writeValueAsString(form));
-            router.handle(exchange);
-            return exchange.answer();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        return TestPages.post(router, "/do/preview", form);
     }
 
     @Test

@@ -5,14 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.Ids;
 import dev.muster.api.Latencies;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.service.LatencyHistogram;
-import dev.muster.http.HttpCaller;
-import dev.muster.http.Router;
-import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
@@ -21,7 +15,6 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -52,17 +45,11 @@ class ChartPagesTest {
     }
 
     private String page(String path) throws IOException {
-        var context = new DashboardContext(
+        var context = TestPages.context(
                 new Views(cluster::state, new ClusterUsage(store, new NoLeader(), cluster::now, this::nanos)),
-                Map::of,
                 cluster::control,
-                "node1",
-                () -> Contacts.withLeader("node1"),
                 cluster::now);
-        var router = new Router(new Gate(_ -> new HttpCaller("ann", UserRole.VIEWER, "192.0.2.1")));
-        var exchange = new AskedExchange("GET", "/view/" + path, Map.of(), "");
-        new Pages(new PageCache(context), context).addTo(router).handle(exchange);
-        return exchange.answer();
+        return TestPages.page(context, UserRole.VIEWER, "/" + path);
     }
 
     /** What the page says, with the descriptions of its charts. */
@@ -188,9 +175,7 @@ class ChartPagesTest {
         var web = cluster.service("web");
         cluster.control()
                 .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(web.getId())
-                        .setVersion(web.getMeta().getVersion())
+                .update(Specs.updateOf(web)
                         .setSpec(web.getSpec())
                         .setRollback(true)
                         .build());

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
@@ -30,13 +29,7 @@ class ConsequenceDialogsTest {
     }
 
     private String post(String action, Map<String, String> fields) {
-        return Managers.ask(
-                        manager,
-                        "POST",
-                        "/do/" + action,
-                        session,
-                        new JsonMapper().valueToTree(fields).toString())
-                .answer();
+        return Managers.post(manager, session, action, fields);
     }
 
     private Map<String, String> form(String page, Map<String, String> typed) {

@@ -6,11 +6,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Contacts;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
 import dev.muster.manager.simulation.scale.Figure;
@@ -129,7 +125,7 @@ public final class DashboardMain {
     private static void measure(ClusterState state, int nodes) throws IOException {
         var now = new AtomicReference<>(Simulation.START);
         var context = new DashboardContext(
-                new Views(() -> state, new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), now::get, () -> 0)),
+                TestPages.views(() -> state, now::get),
                 Map::of,
                 () -> {
                     throw new IllegalStateException("nothing is changed here");

@@ -8,16 +8,12 @@ import dev.muster.api.Mount;
 import dev.muster.api.User;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.io.IOException;
@@ -39,9 +35,7 @@ class DashboardTest {
     private final Sessions sessions = new Sessions(() -> secret, cluster::state, this::now);
     private final Dashboard site = new Dashboard(
             new DashboardContext(
-                    new Views(
-                            cluster::state,
-                            new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), this::now, () -> 0)),
+                    TestPages.views(cluster::state, this::now),
                     Map::of,
                     () -> {
                         throw ControlFailure.unavailable("no majority of managers responds");

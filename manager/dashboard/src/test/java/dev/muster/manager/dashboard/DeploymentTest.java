@@ -7,7 +7,6 @@ import dev.muster.api.Actor;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -119,11 +118,7 @@ class DeploymentTest {
         var plan = preview();
         var spec = web().getSpec().toBuilder();
         spec.getTaskBuilder().getContainerBuilder().setEnv(0, "PASSWORD=third");
-        var update = UpdateServiceRequest.newBuilder()
-                .setId(web().getId())
-                .setVersion(web().getMeta().getVersion())
-                .setSpec(spec)
-                .build();
+        var update = Specs.updateOf(web()).setSpec(spec).build();
         CurrentActor.as(BOB, () -> cluster.control.services().update(update));
         assertThatThrownBy(() -> deploy(plan)).hasMessageContaining("changed by bob");
 

@@ -7,7 +7,6 @@ import dev.muster.api.Explained;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Listening;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Secret;
@@ -15,20 +14,11 @@ import dev.muster.api.SecretSpec;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.VolumeBackup;
-import dev.muster.http.HttpCaller;
-import dev.muster.http.Router;
-import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.cluster.Overview;
 import dev.muster.manager.dashboard.view.cluster.SetupStep;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Simulation;
@@ -36,8 +26,6 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -63,19 +51,8 @@ class FixTargetsTest {
     }
 
     private String page(UserRole role, String address) {
-        var views = new Views(
-                cluster::state, new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0));
-        var contact = Contacts.withLeader("node1");
-        var context = new DashboardContext(views, Map::of, () -> null, "node1", () -> contact, cluster::now);
-        var exchange = new AskedExchange("GET", "/view" + address, Map.of(), "");
-        try {
-            new Pages(new PageCache(context), context)
-                    .addTo(new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))))
-                    .handle(exchange);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return exchange.answer();
+        var views = TestPages.views(cluster::state, cluster::now);
+        return TestPages.page(TestPages.context(views, () -> null, cluster::now), role, address);
     }
 
     private PageModel model() {
@@ -248,17 +225,9 @@ class FixTargetsTest {
 
     @Test
     void aStandbyThatNoNodeMayKeepOffersTheLabel() {
-        cluster.node("node1", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("disk", "ssd");
-            return node;
-        });
+        cluster.node("node1", node -> Specs.labelled(node, "disk", "ssd"));
         var spec = Specs.constrained(Specs.service("db"), "node.labels.disk==ssd");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data");
+        Specs.addVolume(spec, "data", "/data");
         cluster.create(spec);
         cluster.run(MINUTE);
         cluster.put(BrokenCluster.volume("data", "node1")

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateServiceRequest;
@@ -65,13 +64,7 @@ class LabelFormsTest {
     }
 
     private String post(String action, Map<String, String> fields) {
-        return Managers.ask(
-                        manager,
-                        "POST",
-                        "/do/" + action,
-                        session,
-                        new JsonMapper().valueToTree(fields).toString())
-                .answer();
+        return Managers.post(manager, session, action, fields);
     }
 
     private Map<String, String> form(String page, Map<String, String> typed) {

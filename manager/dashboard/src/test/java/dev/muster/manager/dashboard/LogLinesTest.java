@@ -18,14 +18,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.Contacts;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
-import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -33,7 +26,6 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.rpc.Responses;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,25 +51,12 @@ class LogLinesTest {
     private final LocalLog log = new LocalLog(states);
     private final Control control = TestControl.of(
             log,
-            states,
-            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
             this::read,
             _ -> {
                 throw ControlFailure.unavailable("there are no containers");
             },
-            ExternalAuthority.NONE,
-            () -> Simulation.START,
-            new Random(1),
-            new SecureRandom());
-    private final LogLines lines = new LogLines(new DashboardContext(
-            new Views(
-                    states::current,
-                    new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> Simulation.START, () -> 0)),
-            Map::of,
-            () -> control,
-            "node1",
-            () -> Contacts.withLeader("node1"),
-            () -> Simulation.START));
+            () -> Simulation.START);
+    private final LogLines lines = new LogLines(TestPages.context(states::current, control, () -> Simulation.START));
 
     @BeforeEach
     void cluster() {

@@ -5,12 +5,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.image.registry.LoginCluster;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.util.Map;
@@ -28,15 +23,7 @@ record LoginClusterPages(LoginCluster cluster) {
     }
 
     private String ask(UserRole role, AskedExchange exchange) throws IOException {
-        var context = new DashboardContext(
-                new Views(
-                        cluster::state,
-                        new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> cluster.now, () -> 0)),
-                Map::of,
-                () -> cluster.control,
-                "node1",
-                () -> Contacts.withLeader("node1"),
-                () -> cluster.now);
+        var context = TestPages.context(cluster::state, cluster.control, () -> cluster.now);
         var router = new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1")));
         new Pages(new PageCache(context), context)
                 .addTo(Actions.addTo(router, () -> cluster.control, () -> {}))

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.channel.NodeChannel;
@@ -7,7 +8,6 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.openid.OpenId;
@@ -17,9 +17,6 @@ import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
 import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -94,9 +91,7 @@ final class Managers {
         var random = new SecureRandom();
         return new Dashboard(
                 new DashboardContext(
-                        new Views(
-                                this::state,
-                                new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), this::now, () -> 0)),
+                        TestPages.views(this::state, this::now),
                         Map::of,
                         () -> control,
                         "host",
@@ -121,6 +116,16 @@ final class Managers {
             throw new AssertionError(e);
         }
         return exchange;
+    }
+
+    static String post(Dashboard manager, Map<String, String> session, String action, Map<String, String> fields) {
+        return ask(
+                        manager,
+                        "POST",
+                        "/do/" + action,
+                        session,
+                        new JsonMapper().valueToTree(fields).toString())
+                .answer();
     }
 
     static AskedExchange getPage(Dashboard manager, Map<String, String> headers) {

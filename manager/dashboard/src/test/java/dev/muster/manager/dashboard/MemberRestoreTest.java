@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.BackupTarget;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -21,12 +20,7 @@ class MemberRestoreTest {
     @Test
     void warnsFirstWhileOtherMembersRun() {
         var spec = Specs.replicated("db", 3);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("db-{{.Task.Slot}}")
-                .setTarget("/data");
+        Specs.addVolume(spec, "db-{{.Task.Slot}}", "/data");
         managers.control
                 .services()
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build());

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostNetwork;
@@ -58,13 +57,7 @@ class NodeContentsTest {
     }
 
     private String post(String action, Map<String, String> form) {
-        return Managers.ask(
-                        manager,
-                        "POST",
-                        "/do/" + action,
-                        session,
-                        new JsonMapper().valueToTree(form).toString())
-                .answer();
+        return Managers.post(manager, session, action, form);
     }
 
     @Test

@@ -19,13 +19,6 @@ import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.container.ScriptedNode;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.Contacts;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
-import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -40,7 +33,6 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,25 +43,8 @@ class ObjectActionsTest {
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
     private final ScriptedNode nodes = new ScriptedNode(CallFrames.message(Empty.getDefaultInstance()));
-    private final Control control = TestControl.of(
-            log,
-            states,
-            (_, _) -> new ImageResolver.Unresolved("there is no registry"),
-            (_, _, _) -> {},
-            nodes,
-            ExternalAuthority.NONE,
-            () -> Simulation.START,
-            new Random(1),
-            new SecureRandom());
-    private final DashboardContext context = new DashboardContext(
-            new Views(
-                    states::current,
-                    new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> Simulation.START, () -> 0)),
-            Map::of,
-            () -> control,
-            "node1",
-            () -> Contacts.withLeader("node1"),
-            () -> Simulation.START);
+    private final Control control = TestControl.of(log, (_, _, _) -> {}, nodes, () -> Simulation.START);
+    private final DashboardContext context = TestPages.context(states::current, control, () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
     private final Router router = new Pages(cache, context)
             .addTo(Actions.addTo(new Router(new Gate(_ -> HttpCaller.ROOT)), () -> control, cache::clear));
@@ -97,21 +72,11 @@ class ObjectActionsTest {
     }
 
     private String post(String action, Map<String, String> form) {
-        return ask(new AskedExchange(
-                "POST", "/do/" + action, Map.of(), JSON.valueToTree(form).toString()));
+        return TestPages.post(router, "/do/" + action, form);
     }
 
     private String getPage(String page) {
-        return ask(new AskedExchange("GET", "/view" + page, Map.of(), ""));
-    }
-
-    private String ask(AskedExchange exchange) {
-        try {
-            router.handle(exchange);
-            return exchange.answer();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        return TestPages.get(router, "/view" + page);
     }
 
     /** What a form on a page sends, with what somebody types. */
@@ -218,11 +183,13 @@ class ObjectActionsTest {
                 .isEqualTo(9);
         assertThat(getPage("/settings")).contains("value=\"720h\"");
 
-        ask(new AskedExchange(
-                "POST",
-                done.get("path").textValue(),
-                Map.of(),
-                done.get("fields").toString()));
+        TestPages.answer(
+                router,
+                new AskedExchange(
+                        "POST",
+                        done.get("path").textValue(),
+                        Map.of(),
+                        done.get("fields").toString()));
         assertThat(state().cluster().orElseThrow().getSpec().getTaskHistoryLimit())
                 .isEqualTo(5);
         form.put("version", cluster("", "").get("version"));

@@ -9,7 +9,6 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
@@ -37,13 +36,7 @@ abstract class PagesScenario {
 
     String ask(String method, String path, String body) throws IOException {
         var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
-        var context = new DashboardContext(
-                new Views(cluster::state, usage),
-                Map::of,
-                () -> control,
-                "node1",
-                () -> Contacts.withLeader("node1"),
-                cluster::now);
+        var context = TestPages.context(new Views(cluster::state, usage), () -> control, cluster::now);
         var router = Actions.addTo(
                 new Router(new Gate(_ -> new HttpCaller("ann", role, "192.0.2.1"))), () -> control, () -> {});
         RecipeActions.addTo(new Actions(router, () -> control, () -> {}), context.views(), new SecureRandom());

@@ -167,11 +167,7 @@ class ReleasePagesTest extends PagesScenario {
     void aStepThatOutlivesItsRollbackIsShown() throws IOException {
         create(Specs.replicated("web", 2), Map.of("muster.canary", "tasks=1", "muster.route", "a.test,tls=off"));
         cluster.update("web", spec -> {
-            spec.getTaskBuilder()
-                    .getContainerBuilder()
-                    .getHooksBuilder()
-                    .addPreStartBuilder()
-                    .addCommand("migrate");
+            Specs.addPreStart(spec).addCommand("migrate");
             return spec;
         });
         cluster.run(Duration.ofSeconds(30));
@@ -287,11 +283,7 @@ class ReleasePagesTest extends PagesScenario {
     @Test
     void aRunningHookIsNoTroubleAndAFailedOneIs() throws IOException {
         var spec = Specs.replicated("web", 1);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .addCommand("migrate");
+        Specs.addPreStart(spec).addCommand("migrate");
         create(spec, Map.of());
         assertThat(web()).contains("web is waiting for pre_start.");
         assertThat(tasks()).contains("pre_start, step 1");

@@ -6,12 +6,7 @@ import dev.muster.api.CertificateIssuer;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Secret;
 import dev.muster.api.Timestamps;
-import dev.muster.http.HttpCaller;
-import dev.muster.http.Router;
-import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.gate.Gate;
 import dev.muster.manager.control.gate.Views;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
@@ -22,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RoutesPageTest {
@@ -30,17 +24,8 @@ class RoutesPageTest {
 
     private String page(String path) throws IOException {
         var usage = new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), cluster::now, () -> 0);
-        var context = new DashboardContext(
-                new Views(cluster::state, usage),
-                Map::of,
-                () -> null,
-                "node1",
-                () -> Contacts.withLeader("node1"),
-                cluster::now);
-        var router = new Router(new Gate(_ -> new HttpCaller("ann", UserRole.ADMIN, "192.0.2.1")));
-        var exchange = new AskedExchange("GET", "/view/" + path, Map.of(), "");
-        new Pages(new PageCache(context), context).addTo(router).handle(exchange);
-        return exchange.answer();
+        var context = TestPages.context(new Views(cluster::state, usage), () -> null, cluster::now);
+        return TestPages.page(context, UserRole.ADMIN, "/" + path);
     }
 
     private void deployWeb(String route) {

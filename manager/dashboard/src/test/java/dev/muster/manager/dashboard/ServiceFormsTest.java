@@ -79,13 +79,7 @@ class ServiceFormsTest {
         // As in the editor, the name of a stack comes before its file.
         var fields = new LinkedHashMap<>(ServiceView.fields(db()));
         fields.putAll(new TreeMap<>(typed).reversed());
-        return Managers.ask(
-                        manager,
-                        "POST",
-                        "/do/" + action,
-                        session,
-                        new JsonMapper().valueToTree(fields).toString())
-                .answer();
+        return Managers.post(manager, session, action, fields);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
@@ -15,17 +14,11 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.TestControl;
 import dev.muster.manager.control.backup.Repositories;
-import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.control.node.Deliveries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.monitoring.notify.Webhooks;
-import dev.muster.manager.node.usage.ClusterUsage;
-import dev.muster.manager.node.usage.NoLeader;
-import dev.muster.manager.node.usage.UsageStore;
 import dev.muster.manager.security.trust.ExternalAuthority;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -34,7 +27,6 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.rpc.UserRole;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -50,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page of the cluster's settings, and its forms as a browser sends them. */
 class SettingsPageTest {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String URL = "https://hooks.example/t0ken";
 
     private final ClusterStates states = new ClusterStates();
@@ -100,15 +91,7 @@ class SettingsPageTest {
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final DashboardContext context = new DashboardContext(
-            new Views(
-                    states::current,
-                    new ClusterUsage(new UsageStore(() -> 0), new NoLeader(), () -> Simulation.START, () -> 0)),
-            Map::of,
-            () -> control,
-            "node1",
-            () -> Contacts.withLeader("node1"),
-            () -> Simulation.START);
+    private final DashboardContext context = TestPages.context(states::current, control, () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
     private final Router router = new Pages(cache, context)
             .addTo(Actions.addTo(
@@ -131,22 +114,12 @@ class SettingsPageTest {
         return states.current().cluster().orElseThrow();
     }
 
-    private String ask(AskedExchange exchange) {
-        try {
-            router.handle(exchange);
-            return exchange.answer();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
     private String page() {
-        return ask(new AskedExchange("GET", "/view/settings", Map.of(), ""));
+        return TestPages.get(router, "/view/settings");
     }
 
     private String post(String action, Map<String, String> form) {
-        return ask(new AskedExchange(
-                "POST", "/do/" + action, Map.of(), JSON.valueToTree(form).toString()));
+        return TestPages.post(router, "/do/" + action, form);
     }
 
     /** The form as the page shows it, with names and values that are typed. */
@@ -223,7 +196,7 @@ class SettingsPageTest {
         assertThat(page())
                 .contains("https://ca.example/dir", "s3.example/&lt;b&gt;")
                 .doesNotContain("t0ken", "/<b>", "<b>\"");
-        assertThat(ask(new AskedExchange("GET", "/view/audit", Map.of(), "")))
+        assertThat(TestPages.get(router, "/view/audit"))
                 .contains("SetBackupTarget")
                 .doesNotContain("t0ken");
     }

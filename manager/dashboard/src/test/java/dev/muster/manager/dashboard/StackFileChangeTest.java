@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RollBackStackRequest;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.dashboard.form.StackFileEdit;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;
 import java.util.Map;
@@ -250,10 +250,7 @@ class StackFileChangeTest extends StackFileScenario {
     @Test
     void aChangeByOtherMeansIsNeitherWrittenNorForgotten() {
         deploy(FILE);
-        var update = UpdateServiceRequest.newBuilder()
-                .setId(web().getId())
-                .setVersion(web().getMeta().getVersion())
-                .setSpec(web().getSpec());
+        var update = Specs.updateOf(web()).setSpec(web().getSpec());
         update.getSpecBuilder().getAnnotationsBuilder().putLabels("team", "blue");
         cluster.control.services().update(update.build());
 

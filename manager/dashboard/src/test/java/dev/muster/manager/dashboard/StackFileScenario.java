@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateSecretRequest;
@@ -86,13 +85,7 @@ abstract class StackFileScenario {
 
     String post(String action, Map<String, String> fields) {
         cluster.now = cluster.now.plusSeconds(5);
-        return Managers.ask(
-                        manager,
-                        "POST",
-                        "/do/" + action,
-                        session,
-                        new JsonMapper().valueToTree(fields).toString())
-                .answer();
+        return Managers.post(manager, session, action, fields);
     }
 
     Map<String, String> ofWeb(Map<String, String> typed) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.DataVersion;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
@@ -289,12 +288,7 @@ class StoragePagesTest {
     /** The service shop has run on generation 2, which the standby copy has too. */
     private void homeReturnsWith(ReportedVolume.Builder found) {
         var spec = Specs.service("shop");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("db")
-                .setTarget("/db");
+        Specs.addVolume(spec, "db", "/db");
         managers.control
                 .services()
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build());

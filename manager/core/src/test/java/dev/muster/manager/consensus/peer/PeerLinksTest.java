@@ -22,7 +22,7 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,17 +32,14 @@ class PeerLinksTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private final CertificateAuthority authority = CertificateAuthority.create(new SecureRandom(), NOW);
+
+    @AutoClose
     private final PeerLinks links = new PeerLinks(tls("m1"));
 
     private TlsContexts tls(String node) {
         var identity =
                 authority.selfIssue(new PeerIdentity(node, NodeRole.ROLE_MANAGER, "c1"), NOW, Duration.ofDays(90));
         return new TlsContexts(identity, InstantSource.fixed(NOW));
-    }
-
-    @AfterEach
-    void close() {
-        links.close();
     }
 
     /** Counts what comes and goes. */

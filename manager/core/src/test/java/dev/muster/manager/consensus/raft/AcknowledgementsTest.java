@@ -12,7 +12,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,18 +30,15 @@ class AcknowledgementsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager first;
 
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, 1000);
         first = managers.startLeading("n1");
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     /** The whole log of a leader for n2. Nothing is committed. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,17 +21,13 @@ class DeadLeaderTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
 
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, 1000);
         managers.withoutElectionTimeout();
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

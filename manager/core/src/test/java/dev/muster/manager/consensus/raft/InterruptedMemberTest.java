@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,9 @@ class InterruptedMemberTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager first;
     private int written;
 
@@ -32,11 +34,6 @@ class InterruptedMemberTest {
     void start() {
         managers = new TestManagers(directory, 1000);
         first = managers.startLeading("n1");
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     private Path group(String id) {

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,9 @@ class KeyRotationTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager first;
 
     @BeforeEach
@@ -55,11 +57,6 @@ class KeyRotationTest {
                 .setActiveDataKey(first.keys().active())
                 .build();
         commit(first, new ChangeSetBuilder(AT, "test").create(cluster).build());
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

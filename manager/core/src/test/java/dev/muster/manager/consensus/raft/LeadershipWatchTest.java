@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,7 +22,10 @@ class LeadershipWatchTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final AtomicLong leading = new AtomicLong();
     private final AtomicInteger failures = new AtomicInteger();
+
+    @AutoClose
     private final LeadershipWatch watch = new LeadershipWatch();
+
     private final LeadershipListener listener = new LeadershipListener() {
         @Override
         public void leadershipBegan(Leadership leadership) {
@@ -37,11 +40,6 @@ class LeadershipWatchTest {
             events.add("ended " + leadership.term());
         }
     };
-
-    @AfterEach
-    void close() {
-        watch.close();
-    }
 
     @Test
     void tellsOfEachLeadershipOnceInTurn() {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,12 +30,8 @@ class NewGroupTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
-
-    @AfterEach
-    void stop() {
-        managers.close();
-    }
 
     private static ChangeSetBuilder changes() {
         return new ChangeSetBuilder(Instant.EPOCH, "test");

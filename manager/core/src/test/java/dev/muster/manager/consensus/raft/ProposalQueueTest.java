@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,11 +30,13 @@ class ProposalQueueTest {
     /** A log that keeps what it is given until it is told what became of it. */
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
 
+    @AutoClose
     private final ProposalQueue queue = ProposalQueue.start(
             TERM,
             new ClusterStates(),
             new DiskSpace(Path.of(""), () -> Long.MAX_VALUE),
             (entry, outcome) -> sent.add(new Sent(entry, outcome)));
+
     private final Map<String, ProposalResult> results = new ConcurrentHashMap<>();
 
     private record Sent(LogEntry entry, ProposalQueue.Outcome outcome) {
@@ -50,11 +52,6 @@ class ProposalQueueTest {
                     .<Verdict>mapToObj(i -> new Verdict.Accepted(firstVersion + i))
                     .toList());
         }
-    }
-
-    @AfterEach
-    void close() {
-        queue.close();
     }
 
     @Test

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,18 +41,15 @@ class RaftGroupTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager first;
 
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, SNAPSHOT_ENTRIES);
         first = managers.startLeading("n1");
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

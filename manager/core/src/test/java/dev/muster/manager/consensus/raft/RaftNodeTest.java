@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,18 +41,15 @@ class RaftNodeTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager manager;
 
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, SNAPSHOT_ENTRIES);
         manager = managers.startLeading("n1");
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AwaitToRun;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,9 @@ class RatisFaultsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private TestManagers managers;
+
     private Manager first;
 
     @BeforeEach
@@ -41,11 +43,6 @@ class RatisFaultsTest {
         // So heartbeats are minutes apart.
         managers.withoutElectionTimeout();
         first = managers.startLeading("n1");
-    }
-
-    @AfterEach
-    void stop() {
-        managers.close();
     }
 
     private static Field field(Class<?> type, String name) throws NoSuchFieldException {

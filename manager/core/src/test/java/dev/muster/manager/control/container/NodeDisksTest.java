@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.CallFrame;
 import dev.muster.api.ListAuditRequest;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeItem;
@@ -17,10 +16,10 @@ import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
 import dev.muster.api.Service;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.channel.CallFrames;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.rpc.RpcCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -65,25 +64,14 @@ class NodeDisksTest {
     private Service withoutTasks(String name, String image, String volume) {
         var spec = ControlFixture.spec(name, image);
         spec.getReplicatedBuilder().setReplicas(0);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource(volume)
-                .setTarget("/data");
+        Specs.addVolume(spec, volume, "/data");
         return cluster.service(spec);
     }
 
     private void changeImage(Service service, String image) {
         var spec = service.getSpec().toBuilder();
         spec.getTaskBuilder().getContainerBuilder().setImage(image);
-        cluster.control
-                .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build());
+        cluster.control.services().update(Specs.updateOf(service).setSpec(spec).build());
     }
 
     @Test

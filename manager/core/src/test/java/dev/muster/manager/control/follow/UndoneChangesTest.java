@@ -14,6 +14,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.git.GitServer;
+import dev.muster.manager.simulation.Specs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,11 +115,7 @@ class UndoneChangesTest {
     void scalingWarnsWhileAFailedPreStartWouldRollItBack() {
         update(spec -> {
             spec.getUpdateBuilder().setFailureAction(UpdateConfig.FailureAction.ROLLBACK);
-            spec.getTaskBuilder()
-                    .getContainerBuilder()
-                    .getHooksBuilder()
-                    .addPreStartBuilder()
-                    .addCommand("migrate");
+            Specs.addPreStart(spec).addCommand("migrate");
         });
         assertThat(update(spec -> spec.getReplicatedBuilder().setReplicas(3)))
                 .contains("sets the number of replicas back to 1");

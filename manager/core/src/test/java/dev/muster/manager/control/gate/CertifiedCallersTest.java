@@ -46,7 +46,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,7 +68,10 @@ class CertifiedCallersTest {
     private final CertifiedCallers callers = new CertifiedCallers(this::state, clock::get);
     private final Gate access = new Gate(callers);
     private final Router router = new Router(access);
+
+    @AutoClose
     private HttpServer server;
+
     private URI address;
 
     private record Shown(KeyPair keys, X509Certificate certificate) {}
@@ -101,11 +104,6 @@ class CertifiedCallersTest {
         server = new HttpServer(router);
         var bound = server.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> tls);
         address = URI.create("https://127.0.0.1:" + bound.getPort() + "/nodes");
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
     }
 
     private NodeIdentity node() {

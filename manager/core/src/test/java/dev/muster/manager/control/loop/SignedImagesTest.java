@@ -32,6 +32,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.security.trust.ExternalAuthority;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.query.TrustedImages;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.rpc.UserRole;
@@ -194,12 +195,7 @@ class SignedImagesTest {
 
     private static ServiceSpec.Builder withHook(String image) {
         var spec = spec("r.example/other:c");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage(image)
-                .addCommand("migrate");
+        Specs.addPreStart(spec).setImage(image).addCommand("migrate");
         return spec;
     }
 

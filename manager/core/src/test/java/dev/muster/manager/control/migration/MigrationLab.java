@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.LogMessage;
 import dev.muster.api.Migration;
 import dev.muster.api.Migration.Step;
-import dev.muster.api.Mount;
 import dev.muster.api.PlanMigrationRequest;
 import dev.muster.api.PlanMigrationResponse;
 import dev.muster.api.ReturnMigrationRequest;
@@ -69,12 +68,7 @@ final class MigrationLab {
     }
 
     static ServiceSpec.Builder withVolume(ServiceSpec.Builder spec, String volume) {
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource(volume)
-                .setTarget("/data");
+        Specs.addVolume(spec, volume, "/data");
         return spec;
     }
 

@@ -1,10 +1,8 @@
 package dev.muster.manager.control.node;
 
-import static dev.muster.manager.control.ControlFixture.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetUnlockKeyRequest;
@@ -24,30 +22,23 @@ class AutolockTest {
         assertThat(unlockKey()).isEmpty();
         assertThatThrownBy(this::rotateUnlockKey).hasMessage("cannot rotate because autolock is not turned on");
 
-        var shown = update(ClusterSpec.newBuilder().setAutolock(true));
+        var shown = fixture.updateCluster(ClusterSpec.newBuilder().setAutolock(true));
         var first = unlockKey();
         assertThat(UnlockKey.parse(first)).isPresent();
         assertThat(shown.getUnlockKey()).isEmpty();
         assertThat(rotationsWanted()).as("a data key that was on disks goes").isEqualTo(1);
 
-        update(ClusterSpec.newBuilder().setAutolock(true).setTaskHistoryLimit(2));
+        fixture.updateCluster(ClusterSpec.newBuilder().setAutolock(true).setTaskHistoryLimit(2));
         assertThat(unlockKey()).as("another setting changes no key").isEqualTo(first);
         rotateUnlockKey();
         assertThat(unlockKey()).isNotEqualTo(first).startsWith("SWMKEY-1-");
         assertThat(rotationsWanted()).isEqualTo(2);
-        assertThatThrownBy(() -> control.clusters()
-                        .update(UpdateClusterRequest.newBuilder()
-                                .setVersion(fixture.state()
-                                        .cluster()
-                                        .orElseThrow()
-                                        .getMeta()
-                                        .getVersion())
-                                .setSpec(ClusterSpec.getDefaultInstance())
-                                .setRotateUnlockKey(true)
-                                .build()))
+        assertThatThrownBy(() -> fixture.updateCluster(UpdateClusterRequest.newBuilder()
+                        .setSpec(ClusterSpec.getDefaultInstance())
+                        .setRotateUnlockKey(true)))
                 .hasMessageContaining("would turn autolock off");
 
-        update(ClusterSpec.newBuilder());
+        fixture.updateCluster(ClusterSpec.newBuilder());
         assertThat(unlockKey()).isEmpty();
         assertThat(fixture.state().cluster().orElseThrow().getUnlockKey()).isEmpty();
     }
@@ -65,19 +56,11 @@ class AutolockTest {
                 control.clusters().get(GetClusterRequest.getDefaultInstance()).getCluster();
         assertThat(shown.getSpec().getAutolock()).isFalse();
         assertThatThrownBy(this::rotateUnlockKey).hasMessage("cannot rotate because autolock is not turned on");
-        update(shown.getSpec().toBuilder().setTaskHistoryLimit(3));
+        fixture.updateCluster(shown.getSpec().toBuilder().setTaskHistoryLimit(3));
         assertThat(unlockKey()).isEmpty();
 
         storeAutolockWithoutAKey();
-        control.clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(fixture.state()
-                                .cluster()
-                                .orElseThrow()
-                                .getMeta()
-                                .getVersion())
-                        .setRotateWorkerToken(true)
-                        .build());
+        fixture.updateCluster(UpdateClusterRequest.newBuilder().setRotateWorkerToken(true));
         assertThat(unlockKey()).isEmpty();
     }
 
@@ -103,27 +86,6 @@ class AutolockTest {
     }
 
     private void rotateUnlockKey() {
-        control.clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(fixture.state()
-                                .cluster()
-                                .orElseThrow()
-                                .getMeta()
-                                .getVersion())
-                        .setRotateUnlockKey(true)
-                        .build());
-    }
-
-    private Cluster update(ClusterSpec.Builder spec) {
-        return control.clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(fixture.state()
-                                .cluster()
-                                .orElseThrow()
-                                .getMeta()
-                                .getVersion())
-                        .setSpec(spec)
-                        .build())
-                .getCluster();
+        fixture.updateCluster(UpdateClusterRequest.newBuilder().setRotateUnlockKey(true));
     }
 }

@@ -12,7 +12,6 @@ import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.VirtualHost;
@@ -94,16 +93,7 @@ public final class RouteFixture {
     }
 
     void update(ClusterSpec.Builder spec) {
-        cluster.control
-                .clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(cluster.state()
-                                .cluster()
-                                .orElseThrow()
-                                .getMeta()
-                                .getVersion())
-                        .setSpec(spec)
-                        .build());
+        cluster.updateCluster(spec);
     }
 
     RouteStatus status(String service) {

@@ -16,6 +16,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.simulation.Specs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,11 +116,7 @@ class AutoscaledCountTest {
     @Test
     void scalingDoesNotRepeatAFailedPreStart() {
         var spec = spec("web:1", RANGE);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .addCommand("migrate");
+        Specs.addPreStart(spec).addCommand("migrate");
         fixture.service(spec);
         var failed = PreStartStatus.newBuilder().setState(PreStartStatus.State.FAILED);
         fixture.change(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.GlobalMode;
-import dev.muster.api.Mount;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.PublishMode;
 import dev.muster.api.RemoveSecretRequest;
@@ -15,6 +14,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.service.Canaries;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.simulation.Specs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,18 +86,9 @@ class CanaryRulesTest {
     void servicesThatCannotHaveASecondTaskAreRefused() {
         var global = web("nginx", "tasks=1").setGlobal(GlobalMode.getDefaultInstance());
         var hostPort = web("nginx", "tasks=1");
-        hostPort.getEndpointBuilder()
-                .addPortsBuilder()
-                .setPublishMode(PublishMode.PUBLISH_HOST)
-                .setTargetPort(80)
-                .setPublishedPort(8080);
+        Specs.publishedOnHost(hostPort, 80, 8080);
         var volume = web("nginx", "tasks=1").clearMode();
-        volume.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data");
+        Specs.addVolume(volume, "data", "/data");
 
         assertThatThrownBy(() -> fixture.service(global)).hasMessageContaining("only a replicated service");
         assertThatThrownBy(() -> fixture.service(hostPort)).hasMessageContaining("fixed host port");

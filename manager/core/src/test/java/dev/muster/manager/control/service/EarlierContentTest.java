@@ -24,6 +24,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.orchestrator.reaper.RemovalReconciler;
 import dev.muster.manager.orchestrator.reaper.VersionReconciler;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
 import java.util.List;
 import java.util.Optional;
@@ -232,12 +233,7 @@ class EarlierContentTest {
     @Test
     void anImageWithoutADigestIsSaidToBeTodays() {
         var first = spec("s_web", "app:1");
-        first.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("tool:1")
-                .addCommand("run");
+        Specs.addPreStart(first).setImage("tool:1").addCommand("run");
         fixture.service(first);
         send(request().setSpec(spec("s_web", "app:2")));
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GlobalJobMode;
-import dev.muster.api.Mount;
 import dev.muster.api.RebalanceServiceRequest;
 import dev.muster.api.RunJobRequest;
 import dev.muster.api.Service;
@@ -90,12 +89,7 @@ class JobsTest {
     })
     void aLabelThatDoesNotSuitTheServiceIsRefused(String key, String value, String message) {
         var spec = Specs.labelled(Specs.replicated("web", 2), "muster." + key, value);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/d");
+        Specs.addVolume(spec, "data", "/d");
         assertThatThrownBy(() -> fixture.service(spec)).hasMessageContaining(message);
     }
 

@@ -10,7 +10,6 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.image.ImageBuilds;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.Transactions;
@@ -18,6 +17,7 @@ import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.stack.StackImages;
 import dev.muster.manager.image.registry.Signatures;
+import dev.muster.manager.simulation.Specs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,11 +94,7 @@ class LocalImagesTest {
                         pins,
                         () -> fixture.now,
                         new Random(1))
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
-                        .setSpec(spec("web", IMAGE))
-                        .build())
+                .update(Specs.updateOf(service).setSpec(spec("web", IMAGE)).build())
                 .getService();
     }
 

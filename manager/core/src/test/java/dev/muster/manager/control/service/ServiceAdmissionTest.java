@@ -19,6 +19,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.simulation.Specs;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -74,11 +75,7 @@ class ServiceAdmissionTest {
     private Service update(Service service, ServiceSpec spec) {
         return fixture.control
                 .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build())
+                .update(Specs.updateOf(service).setSpec(spec).build())
                 .getService();
     }
 

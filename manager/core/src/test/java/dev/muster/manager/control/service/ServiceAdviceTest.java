@@ -72,7 +72,7 @@ class ServiceAdviceTest {
             cluster.put(node.build());
         }
         var train = Specs.service("train");
-        var reserved = train.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+        var reserved = Specs.reservations(train);
 
         reserved.addGeneric(DeviceNames.reservation("nvidia.com/gpu", 1));
         assertThat(advice(train)).isEmpty();

@@ -27,6 +27,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.rpc.RpcCode;
 import java.time.Instant;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -45,11 +46,7 @@ class ServicesTest {
 
     private Service update(Service service, ServiceSpec spec) {
         return control.services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build())
+                .update(Specs.updateOf(service).setSpec(spec).build())
                 .getService();
     }
 

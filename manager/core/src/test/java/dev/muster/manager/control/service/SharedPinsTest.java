@@ -16,6 +16,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.stack.StackImages;
+import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +57,7 @@ class SharedPinsTest {
     private static ServiceSpec withHook(String image) {
         var spec = spec("web", image);
         spec.getAnnotationsBuilder().putLabels(StackImages.IMAGE_LABEL, "app");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .addCommand("migrate")
-                .setImage(image);
+        Specs.addPreStart(spec).addCommand("migrate").setImage(image);
         return spec.build();
     }
 

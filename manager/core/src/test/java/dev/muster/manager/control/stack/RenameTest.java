@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.simulation.Specs;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -25,12 +25,7 @@ class RenameTest {
         var spec = spec(name, image);
         spec.getReplicatedBuilder().setReplicas(1);
         spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("shop_db")
-                .setTarget(target);
+        Specs.addVolume(spec, "shop_db", target);
         return spec;
     }
 

@@ -11,8 +11,8 @@ import dev.muster.api.ReadBlobRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateNodeRequest;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.SharedImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,18 +31,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageCopierTest {
     private final TestLayer base = TestLayer.random(1);
     private final TestLayer top = TestLayer.random(2);
+
+    @AutoClose
     private ImageCluster cluster;
+
     private ImageCluster.Manager first;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
         cluster = new ImageCluster(root);
         first = cluster.first;
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     private List<String> holders() {
@@ -226,9 +224,7 @@ class ImageCopierTest {
                 "web", "app@" + first.share("app", base).getImage().getId()));
         var next = fixture.control
                 .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
+                .update(Specs.updateOf(service)
                         .setSpec(ControlFixture.spec(
                                 "web",
                                 "app@" + first.share("app", top).getImage().getId()))

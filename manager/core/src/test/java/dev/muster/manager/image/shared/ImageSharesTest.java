@@ -14,10 +14,10 @@ import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.ShareImageRequest;
 import dev.muster.api.ShareImageResponse;
 import dev.muster.api.SharedImage;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.blob.BlobStore;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.query.SharedImageList;
@@ -26,7 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,18 +36,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageSharesTest {
     private final TestLayer base = TestLayer.random(1);
     private final TestLayer top = TestLayer.random(2);
+
+    @AutoClose
     private ImageCluster cluster;
+
     private ImageCluster.Manager first;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
         cluster = new ImageCluster(root);
         first = cluster.first;
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     private ShareImageResponse share(String... variants) throws Exception {
@@ -153,9 +151,7 @@ class ImageSharesTest {
         cluster.fixture
                 .control
                 .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(service.getId())
-                        .setVersion(service.getMeta().getVersion())
+                .update(Specs.updateOf(service)
                         .setSpec(ControlFixture.spec("web", "other"))
                         .build());
         cluster.pass(Duration.ZERO);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 class OutgoingCopiesTest {
     private final TestLayer base = TestLayer.plain(TestLayer.noise(1, 3 << 20));
     private final TestLayer top = TestLayer.plain(TestLayer.noise(2, 1 << 20));
+
+    @AutoClose
     private ImageCluster cluster;
+
     private Manager first;
     private Manager second;
 
@@ -32,11 +35,6 @@ class OutgoingCopiesTest {
         cluster = new ImageCluster(root);
         first = cluster.first;
         second = cluster.start("m2");
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     private static void until(Callable<Boolean> condition) {

@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,18 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadsTest {
     private final TestLayer base = TestLayer.random(1);
     private final TestLayer top = TestLayer.random(2);
+
+    @AutoClose
     private ImageCluster cluster;
+
     private ImageCluster.Manager first;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
         cluster = new ImageCluster(root);
         first = cluster.first;
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     @Test

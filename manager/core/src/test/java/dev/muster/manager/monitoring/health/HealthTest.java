@@ -58,11 +58,7 @@ class HealthTest {
         cluster.agents()
                 .image("migrates", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
         var db = Specs.replicated("db", 1);
-        db.getTaskBuilder()
-                .getContainerBuilder()
-                .getHooksBuilder()
-                .addPreStartBuilder()
-                .setImage("migrates");
+        Specs.addPreStart(db).setImage("migrates");
         cluster.create(db);
         cluster.create(Specs.replicated("web", 2)
                 .addDependencies(Dependency.newBuilder().setService("db")));

@@ -10,7 +10,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.RemoveSecretRequest;
-import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.control.ControlFixture;
@@ -107,12 +106,7 @@ class NotifierTest {
     }
 
     private void set(ClusterSpec.Builder spec) {
-        fixture.control
-                .clusters()
-                .update(UpdateClusterRequest.newBuilder()
-                        .setVersion(cluster().getMeta().getVersion())
-                        .setSpec(spec)
-                        .build());
+        fixture.updateCluster(spec);
     }
 
     private void replaceSecret(String text) {

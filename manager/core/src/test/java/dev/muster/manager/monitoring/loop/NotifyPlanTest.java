@@ -8,7 +8,6 @@ import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ManagerStatus;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
@@ -381,12 +380,7 @@ class NotifyPlanTest {
         volume.getVersionBuilder().setId("a");
         volume.addOwners("db.");
         var spec = Specs.replicated("db", 0);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("db")
-                .setTarget("/db");
+        Specs.addVolume(spec, "db", "/db");
         cluster.create(spec);
         cluster.put(volume.build());
         assertThat(messages())

@@ -18,7 +18,7 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.wire.GrpcConversation;
 import java.io.IOException;
 import java.util.Iterator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,16 +32,12 @@ class ChannelEndpointTest {
 
     private static final Node MESSAGE = Node.newBuilder().setId("message").build();
 
+    @AutoClose
     private TestLeader leader;
 
     @BeforeEach
     void serve() throws IOException {
         leader = new TestLeader(true);
-    }
-
-    @AfterEach
-    void stop() {
-        leader.close();
     }
 
     private Iterator<CallAnnouncement> listen(String session) {

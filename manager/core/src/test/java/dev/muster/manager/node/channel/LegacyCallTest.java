@@ -23,7 +23,7 @@ import dev.muster.api.channel.NodeCall;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,16 +44,12 @@ class LegacyCallTest {
     @Parameter
     boolean leaderHasChannel;
 
+    @AutoClose
     private TestLeader leader;
 
     @BeforeEach
     void serve() throws IOException {
         leader = new TestLeader(leaderHasChannel);
-    }
-
-    @AfterEach
-    void stop() {
-        leader.close();
     }
 
     private Conversation<ExecOutput, ExecInput> accept(ExecInput.Builder expected) throws Exception {

@@ -11,7 +11,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.rpc.Conversation;
 import dev.muster.wire.GrpcConversation;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,16 +19,12 @@ import org.junit.jupiter.api.Timeout;
 /** A manager without the channel calls node1 through a leader that has it; node2 is not connected. */
 @Timeout(120)
 class LegacyExecEndpointTest {
+    @AutoClose
     private TestLeader leader;
 
     @BeforeEach
     void serve() throws IOException {
         leader = new TestLeader(true);
-    }
-
-    @AfterEach
-    void stop() {
-        leader.close();
     }
 
     private static ExecInput order(String nodeId) {

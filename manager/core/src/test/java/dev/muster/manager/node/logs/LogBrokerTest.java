@@ -14,7 +14,7 @@ import dev.muster.api.Timestamps;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Readers against scripted nodes. */
@@ -26,12 +26,8 @@ class LogBrokerTest {
     private static final LogOptions FOLLOW =
             ALL.toBuilder().setFollow(true).setTail(10).build();
 
+    @AutoClose("stop")
     private final LogBrokerFixture fixture = new LogBrokerFixture();
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        fixture.stop();
-    }
 
     @Test
     void readsAllNodesOfAServiceAndEndsWhenTheyAreDone() throws InterruptedException {

@@ -7,7 +7,7 @@ import dev.muster.api.LogPlace;
 import dev.muster.api.LogSelector;
 import dev.muster.api.Timestamps;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Searches, and resuming after a given line, with nodes of two versions. */
@@ -19,12 +19,8 @@ class LogSearchTest {
     private static final LogOptions SEARCH =
             ALL.toBuilder().setPattern("error").setTail(10).build();
 
+    @AutoClose("stop")
     private final LogBrokerFixture fixture = new LogBrokerFixture();
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        fixture.stop();
-    }
 
     private static LogPlace place(String taskId, int second, long position) {
         return LogPlace.newBuilder()

@@ -33,8 +33,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +48,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrdersTest {
     private static final String SHOP = "shop.example.com";
     private static final String WILDCARD = "*.example.com";
+
+    @AutoClose
     private static Pebble pebble;
 
     private final CertificateCluster cluster = new CertificateCluster(pebble.settings());
@@ -57,11 +59,6 @@ class OrdersTest {
     static void start(@TempDir Path directory) throws IOException {
         pebble = new Pebble(directory);
         pebble.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        pebble.close();
     }
 
     @BeforeEach

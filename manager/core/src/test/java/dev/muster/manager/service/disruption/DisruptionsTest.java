@@ -81,10 +81,7 @@ class DisruptionsTest {
         quorum.deployOnOneNode(Specs.constrained(Quorum.web("web", 3), "node.labels.old != yes"));
         quorum.keep("web", 2);
 
-        cluster.node("node1", node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("old", "yes");
-            return node;
-        });
+        cluster.node("node1", node -> Specs.labelled(node, "old", "yes"));
         cluster.run(MINUTES);
 
         assertThat(quorum.serving("web"))

@@ -129,9 +129,7 @@ class NodeProgressTest {
     @Test
     void aReplacementWithoutRoomIsWaitedFor() {
         var spec = Quorum.web("web", 3);
-        spec.getTaskBuilder()
-                .getResourcesBuilder()
-                .getReservationsBuilder()
+        Specs.reservations(spec)
                 .setMemoryBytes(cluster.state()
                         .node("node1")
                         .orElseThrow()

@@ -181,10 +181,7 @@ class RandomDisruptionsTest {
         }
 
         private void label(String id, String value) {
-            cluster.node(id, node -> {
-                node.getSpecBuilder().getAnnotationsBuilder().putLabels("old", value);
-                return node;
-            });
+            cluster.node(id, node -> Specs.labelled(node, "old", value));
         }
 
         private void restore(String node) {

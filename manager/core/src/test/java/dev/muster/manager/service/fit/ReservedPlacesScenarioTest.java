@@ -9,7 +9,6 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.DeviceRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.RestoreVolumeRequest;
@@ -50,18 +49,13 @@ class ReservedPlacesScenarioTest {
 
         ServiceSpec.Builder of(String name) {
             var spec = Specs.replicated(name, 1);
-            var reserved = spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
+            var reserved = Specs.reservations(spec);
             switch (this) {
                 case MEMORY -> reserved.setMemoryBytes(5L << 30);
                 case CPU -> reserved.setNanoCpus(3_000_000_000L);
                 case DEVICE ->
                     DeviceRequests.add(DeviceRequest.newBuilder().setCount(1).build(), spec.getTaskBuilder());
-                case PORT ->
-                    spec.getEndpointBuilder()
-                            .addPortsBuilder()
-                            .setPublishMode(PublishMode.PUBLISH_HOST)
-                            .setTargetPort(1)
-                            .setPublishedPort(5432);
+                case PORT -> Specs.publishedOnHost(spec, 1, 5432);
             }
             return spec;
         }
@@ -82,7 +76,7 @@ class ReservedPlacesScenarioTest {
     }
 
     private static ServiceSpec.Builder reserving(ServiceSpec.Builder spec, long gibibytes) {
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(gibibytes << 30);
+        Specs.reservations(spec).setMemoryBytes(gibibytes << 30);
         return spec;
     }
 

@@ -2,7 +2,6 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
 import dev.muster.api.RemoveServiceRequest;
@@ -14,7 +13,6 @@ import dev.muster.api.StopServiceRequest;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateNodeRequest;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.Control;
@@ -48,13 +46,7 @@ final class FailoverOperator {
             return;
         }
         var spec = labelled(Specs.replicated(SERVICE, 1));
-        var volume = spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data")
-                .getVolumeBuilder();
+        var volume = Specs.addVolume(spec, "data", "/data").getVolumeBuilder();
         if (maxLoss.isPositive()) {
             volume.putLabels("muster.standby", "1m");
         } else {
@@ -211,12 +203,7 @@ final class FailoverOperator {
         var spec = before.getSpec().toBuilder();
         change.accept(spec);
         if (before.hasSpec() && !spec.build().equals(before.getSpec())) {
-            control.services()
-                    .update(UpdateServiceRequest.newBuilder()
-                            .setId(before.getId())
-                            .setVersion(before.getMeta().getVersion())
-                            .setSpec(spec)
-                            .build());
+            control.services().update(Specs.updateOf(before).setSpec(spec).build());
         }
     }
 

@@ -97,19 +97,11 @@ final class Fibers {
         }
     }
 
-    <T> Promise<T> promise() {
-        return new Promise<>();
-    }
-
     /** A promise that is given this value if nothing else comes in time. */
     <T> Promise<T> promise(Duration patience, T otherwise) {
         var promise = new Promise<T>();
         timeline.after(patience, () -> promise.complete(otherwise));
         return promise;
-    }
-
-    boolean inFiber() {
-        return running != null;
     }
 
     /** Starts and runs it until it waits for the first time. Not from inside a fiber. */

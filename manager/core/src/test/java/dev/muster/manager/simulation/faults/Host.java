@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A machine with one Muster process. The actions that the process schedules run while it lives, late if it is
@@ -30,7 +29,6 @@ final class Host {
     private boolean up = true;
     private boolean suspended;
     private long life;
-    private @Nullable Runnable onDeath;
 
     Host(String name, Timeline timeline, Fibers fibers, SplittableRandom random) {
         this.name = name;
@@ -116,11 +114,6 @@ final class Host {
         }
     }
 
-    /** Called when the process is killed, by nobody who belongs to it. */
-    void onDeath(Runnable action) {
-        onDeath = action;
-    }
-
     /** Kills the process; what it had on disk is there when it is started again. */
     void kill() {
         up = false;
@@ -129,9 +122,6 @@ final class Host {
         late.clear();
         running.forEach(Fibers.Fiber::kill);
         running.clear();
-        if (onDeath != null) {
-            onDeath.run();
-        }
     }
 
     void start() {

@@ -220,11 +220,7 @@ final class Operator {
 
     private void change(Control control, Service before, ServiceSpec.Builder spec, String what) {
         var after = control.services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(before.getId())
-                        .setVersion(before.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build())
+                .update(Specs.updateOf(before).setSpec(spec).build())
                 .getService();
         events.add(name + ": " + before.getSpec().getAnnotations().getName() + " " + what);
         ledger.acknowledgedService(after.getId(), after.getMeta().getVersion(), history.current());

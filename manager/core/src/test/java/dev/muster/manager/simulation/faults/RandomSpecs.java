@@ -2,8 +2,6 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.GlobalJobMode;
-import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.Resources;
 import dev.muster.api.RestartPolicy;
@@ -101,11 +99,7 @@ final class RandomSpecs {
             Specs.published(spec, 80, 0);
         } else if (!global && !startFirst && random.nextInt(3) == 0) {
             // A port of its own: another service's would keep this one from ever running.
-            spec.getEndpointBuilder()
-                    .addPorts(PortConfig.newBuilder()
-                            .setTargetPort(80)
-                            .setPublishedPort(HOST_PORT + Math.floorMod(name.hashCode(), 100))
-                            .setPublishMode(PublishMode.PUBLISH_HOST));
+            Specs.publishedOnHost(spec, 80, HOST_PORT + Math.floorMod(name.hashCode(), 100));
         }
         var order = startFirst ? UpdateConfig.Order.START_FIRST : UpdateConfig.Order.STOP_FIRST;
         return spec.setUpdate(Specs.update(random.nextInt(3), Duration.ofSeconds(random.nextInt(3)))

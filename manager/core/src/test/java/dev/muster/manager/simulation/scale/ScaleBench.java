@@ -196,7 +196,7 @@ final class ScaleBench {
                 .addConstraints("node.labels.zone != z9")
                 .addSpread("node.labels.zone")
                 .addSpread("node.labels.rack");
-        spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(1L << 20);
+        Specs.reservations(spec).setMemoryBytes(1L << 20);
         return spec;
     }
 

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
+import dev.muster.manager.simulation.Specs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,14 +68,7 @@ class PresetsTest {
         """)
     void aRetentionReplacesAllCounts(String stored, String chosen, String expected) {
         var spec = web();
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data")
-                .getVolumeBuilder()
-                .putLabels("muster.backup.keep", stored);
+        Specs.addVolume(spec, "data", "/data").getVolumeBuilder().putLabels("muster.backup.keep", stored);
 
         var read = new VolumeForm(List.of(new VolumeForm.Use(spec.build(), "data")))
                 .read(Map.of("muster.backup.keep", chosen))

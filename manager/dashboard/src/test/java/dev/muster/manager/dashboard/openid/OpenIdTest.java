@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,16 +31,13 @@ class OpenIdTest {
     private static final String SITE = "https://10.0.0.1:9377";
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
+    @AutoClose
     private final Provider provider = new Provider(START);
+
     private Instant now = START;
     private List<String> scopes = List.of();
     private Optional<HttpProxy> proxy = Optional.empty();
     private OpenId manager = manager("operator");
-
-    @AfterEach
-    void end() {
-        provider.close();
-    }
 
     private OpenId manager(String role) {
         return manager("groups", "ops=" + role);

@@ -176,10 +176,7 @@ class ProblemsTest {
     }
 
     private void label(String id, String key, String value) {
-        cluster.node(id, node -> {
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels(key, value);
-            return node;
-        });
+        cluster.node(id, node -> Specs.labelled(node, key, value));
         cluster.run(MINUTE);
     }
 

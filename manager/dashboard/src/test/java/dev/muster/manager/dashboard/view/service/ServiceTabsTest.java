@@ -8,7 +8,6 @@ import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
-import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
@@ -220,9 +219,7 @@ class ServiceTabsTest {
         var web = cluster.service("web");
         cluster.control()
                 .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(web.getId())
-                        .setVersion(web.getMeta().getVersion())
+                .update(Specs.updateOf(web)
                         .setSpec(Specs.image(web.getSpec().toBuilder(), "v2"))
                         .build());
         cluster.run(Duration.ofSeconds(30));

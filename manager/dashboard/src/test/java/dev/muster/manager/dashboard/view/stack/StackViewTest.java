@@ -7,7 +7,6 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Ids;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.ServiceSpec;
@@ -215,12 +214,7 @@ class StackViewTest {
     /** Deploys a service with a volume, and returns a record for it. */
     private Volume.Builder deployVolume() {
         var spec = web("v1");
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data")
-                .setTarget("/data");
+        Specs.addVolume(spec, "data", "/data");
         deploy(spec);
         String home = view().data().getFirst().node();
         return Volume.newBuilder().setId("data").setName("data").setHome(home).setHomeName(home);

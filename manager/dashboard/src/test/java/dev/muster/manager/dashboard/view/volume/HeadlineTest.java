@@ -6,7 +6,6 @@ import dev.muster.api.Availability;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.Driver;
-import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.RestartPolicy;
@@ -216,12 +215,7 @@ class HeadlineTest {
     @Test
     void aVolumeIsWhereItIsMountedAndStopsItsTaskIfThatNodeFails() {
         var spec = Specs.replicated("web", 2);
-        spec.getTaskBuilder()
-                .getContainerBuilder()
-                .addMountsBuilder()
-                .setType(Mount.Type.VOLUME)
-                .setSource("data-{{.Task.Slot}}")
-                .setTarget("/data");
+        Specs.addVolume(spec, "data-{{.Task.Slot}}", "/data");
         cluster.create(spec);
         cluster.run(MINUTE);
         String home = cluster.state()
