@@ -1,9 +1,7 @@
 package dev.muster.cli.value;
 
 import dev.muster.api.BindOptions;
-import dev.muster.api.Driver;
 import dev.muster.api.Mount;
-import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.text.LetterCase;
@@ -17,14 +15,6 @@ import java.util.List;
 public final class MountOption {
 
     private final Mount.Builder mount = Mount.newBuilder().setType(Mount.Type.VOLUME);
-    private final BindOptions.Builder bind = BindOptions.newBuilder();
-    private final VolumeOptions.Builder volume = VolumeOptions.newBuilder();
-    private final Driver.Builder driver = Driver.newBuilder();
-    private final TmpfsOptions.Builder tmpfs = TmpfsOptions.newBuilder();
-    private boolean hasBind;
-    private boolean hasVolume;
-    private boolean hasDriver;
-    private boolean hasTmpfs;
 
     private MountOption() {}
 
@@ -39,14 +29,8 @@ public final class MountOption {
         if (!field.valued()) {
             switch (field.key()) {
                 case "readonly", "ro" -> mount.setReadOnly(true);
-                case "volume-nocopy" -> {
-                    hasVolume = true;
-                    volume.setNoCopy(true);
-                }
-                case "bind-nonrecursive" -> {
-                    hasBind = true;
-                    bind.setNonRecursive(true);
-                }
+                case "volume-nocopy" -> mount.getVolumeBuilder().setNoCopy(true);
+                case "bind-nonrecursive" -> mount.getBindBuilder().setNonRecursive(true);
                 default -> throw new SyntaxFailure("invalid field '" + field.key() + "' must be a key=value pair");
             }
             return;
@@ -65,25 +49,22 @@ public final class MountOption {
     private void putOption(Csv.Field field) {
         String key = field.key();
         if (key.startsWith("bind-")) {
-            hasBind = true;
-            putBind(field);
+            putBind(field, mount.getBindBuilder());
         } else if (key.startsWith("volume-")) {
-            putVolume(field);
+            putVolume(field, mount.getVolumeBuilder());
         } else if (key.equals("tmpfs-size")) {
-            hasTmpfs = true;
-            tmpfs.setSizeBytes(size(field));
+            mount.getTmpfsBuilder().setSizeBytes(size(field));
         } else if (key.equals("tmpfs-mode")) {
-            hasTmpfs = true;
             if (!field.value().matches("[0-7]{1,5}")) {
                 throw invalid(field);
             }
-            tmpfs.setMode(Integer.parseInt(field.value(), 8));
+            mount.getTmpfsBuilder().setMode(Integer.parseInt(field.value(), 8));
         } else {
             throw new SyntaxFailure("unexpected key '" + key + "' in '" + key + "=" + field.value() + "'");
         }
     }
 
-    private void putBind(Csv.Field field) {
+    private static void putBind(Csv.Field field, BindOptions.Builder bind) {
         switch (field.key()) {
             case "bind-propagation" -> {
                 if (!MountRules.PROPAGATIONS.contains(LetterCase.lower(field.value()))) {
@@ -111,8 +92,7 @@ public final class MountOption {
         };
     }
 
-    private void putVolume(Csv.Field field) {
-        hasVolume = true;
+    private static void putVolume(Csv.Field field, VolumeOptions.Builder volume) {
         String value = field.value();
         int equals = value.indexOf('=');
         String key = equals < 0 ? value : value.substring(0, equals);
@@ -121,14 +101,8 @@ public final class MountOption {
             case "volume-nocopy" -> volume.setNoCopy(bool(field));
             case "volume-subpath" -> volume.setSubpath(value);
             case "volume-label" -> volume.putLabels(key, right);
-            case "volume-driver" -> {
-                hasDriver = true;
-                driver.setName(value);
-            }
-            case "volume-opt" -> {
-                hasDriver = true;
-                driver.putOptions(key, right);
-            }
+            case "volume-driver" -> volume.getDriverBuilder().setName(value);
+            case "volume-opt" -> volume.getDriverBuilder().putOptions(key, right);
             default -> throw new SyntaxFailure("unexpected key '" + field.key() + "'");
         }
     }
@@ -165,22 +139,10 @@ public final class MountOption {
             throw new SyntaxFailure("target is required");
         }
         String type = LetterCase.lower(mount.getType().name());
-        refuseMix("bind", hasBind, type, List.of("bind"));
-        refuseMix("volume", hasVolume, type, List.of("volume", "cluster"));
-        refuseMix("tmpfs", hasTmpfs, type, List.of("tmpfs"));
+        refuseMix("bind", mount.hasBind(), type, List.of("bind"));
+        refuseMix("volume", mount.hasVolume(), type, List.of("volume", "cluster"));
+        refuseMix("tmpfs", mount.hasTmpfs(), type, List.of("tmpfs"));
         refuseMix("image", !mount.getImageSubpath().isEmpty(), type, List.of("image"));
-        if (hasBind) {
-            mount.setBind(bind);
-        }
-        if (hasDriver) {
-            volume.setDriver(driver);
-        }
-        if (hasVolume) {
-            mount.setVolume(volume);
-        }
-        if (hasTmpfs) {
-            mount.setTmpfs(tmpfs);
-        }
         return mount.build();
     }
 
