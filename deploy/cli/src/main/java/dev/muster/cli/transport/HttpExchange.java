@@ -192,28 +192,21 @@ final class HttpExchange {
     /** A chunked body (RFC 9112, section 7.1). */
     private static final class ChunkedInput extends BlockInput {
         private final InputStream input;
-        private long left;
+        private final FixedInput chunk;
         private boolean first = true;
         private boolean ended;
 
         private ChunkedInput(InputStream input) {
             this.input = input;
+            this.chunk = new FixedInput(input, 0);
         }
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            if (left == 0 && !ended) {
+            if (chunk.left == 0 && !ended) {
                 nextChunk();
             }
-            if (ended) {
-                return -1;
-            }
-            int number = input.read(target, offset, (int) Math.min(length, left));
-            if (number < 0) {
-                throw new EOFException("the daemon closed the connection before the end of its response");
-            }
-            left -= number;
-            return number;
+            return chunk.read(target, offset, length);
         }
 
         private void nextChunk() throws IOException {
@@ -227,8 +220,8 @@ final class HttpExchange {
             if (!hex.matches("[0-9a-fA-F]{1,8}")) {
                 throw new IOException("the response has invalid chunks");
             }
-            left = Long.parseLong(hex, 16);
-            if (left == 0) {
+            chunk.left = Long.parseLong(hex, 16);
+            if (chunk.left == 0) {
                 ended = true;
                 while (!line(input).isEmpty()) {
                     // Trailers are ignored.

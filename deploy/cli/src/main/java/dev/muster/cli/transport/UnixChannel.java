@@ -101,12 +101,7 @@ final class UnixChannel implements Connection {
 
     @Override
     public InputStream input() {
-        return new InputStream() {
-            @Override
-            public int read() throws IOException {
-                return fill() ? incoming.get() & 0xff : -1;
-            }
-
+        return new BlockInput() {
             @Override
             public int read(byte[] target, int offset, int length) throws IOException {
                 if (length == 0) {
