@@ -137,12 +137,10 @@ public final class BuildCommand {
     private void reportLoaded(ImageReference name, String reason) {
         session.say("Loaded " + name.familiar() + " on this node only: " + reason);
         if (session.isShared(name)) {
-            invocation
-                    .console()
-                    .warn("WARNING: an older " + name.familiar()
-                            + " is shared, and deploys use that one. To replace it, run `muster image share "
-                            + name.familiar()
-                            + "`");
+            invocation.warn("WARNING: an older " + name.familiar()
+                    + " is shared, and deploys use that one. To replace it, run `muster image share "
+                    + name.familiar()
+                    + "`");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.share.Sharing;
 import dev.muster.stack.convert.ImageBuild;
 import dev.muster.stack.load.BuildContexts;
 import java.io.BufferedInputStream;
@@ -95,12 +96,7 @@ final class BuildFlags {
     }
 
     static boolean isQuiet(Invocation invocation) {
-        return invocation.is("quiet")
-                || invocation
-                        .arguments()
-                        .given()
-                        .getOrDefault("progress", List.of())
-                        .contains("quiet");
+        return invocation.is("quiet") || invocation.list("progress").contains("quiet");
     }
 
     /** The usual spelling of a platform: linux/arm64. */
@@ -116,11 +112,7 @@ final class BuildFlags {
         if (text.contains("@")) {
             throw new CommandFailure("the name of a new image cannot have a digest: " + text);
         }
-        try {
-            return ImageReference.parse(text);
-        } catch (IllegalArgumentException failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()));
-        }
+        return Sharing.reference(text);
     }
 
     /** Reads standard input if it has the Dockerfile or the context. */
@@ -128,7 +120,7 @@ final class BuildFlags {
         List<ImageBuild.Option> options = options(invocation);
         Path directory = invocation.console().directory();
         var in = new BufferedInputStream(invocation.console().in());
-        String context = invocation.arguments().first();
+        String context = invocation.first();
         String file = invocation.text("file");
         if (context.equals("-")) {
             directory = Files.createDirectory(workspace.file("context"));

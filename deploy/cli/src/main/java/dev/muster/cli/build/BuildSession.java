@@ -133,9 +133,7 @@ final class BuildSession {
             invocation.call(
                     ImageCalls.unshareImage(),
                     UnshareImageRequest.newBuilder().setName(name.familiar()).build());
-            invocation
-                    .console()
-                    .warn(name.familiar() + " is no longer shared: the name now refers to the registry's image");
+            invocation.warn(name.familiar() + " is no longer shared: the name now refers to the registry's image");
         }
         return digest;
     }

@@ -47,17 +47,14 @@ record NodeImages(Invocation invocation, NodeInfoResponse self) {
     }
 
     void save(String id, Path archive) {
-        invocation
-                .daemon()
-                .streams()
-                .get(IMAGES.part("get").with("names", id).toString(), body -> Files.copy(body, archive));
+        invocation.streams().get(IMAGES.part("get").with("names", id).toString(), body -> Files.copy(body, archive));
     }
 
     /** Returns the id that the image has on the node. */
     String load(Path archive, List<ImageReference> names) throws IOException {
         var progress = new TransferProgress(invocation.console(), true);
         try (InputStream in = Files.newInputStream(archive)) {
-            invocation.daemon().streams().post(IMAGES.part("load").toString(), "application/x-tar", in, progress::show);
+            invocation.streams().post(IMAGES.part("load").toString(), "application/x-tar", in, progress::show);
         }
         String id = progress.digest();
         for (ImageReference name : names) {
@@ -71,7 +68,6 @@ record NodeImages(Invocation invocation, NodeInfoResponse self) {
         var progress = new TransferProgress(invocation.console(), false);
         Route route = IMAGES.name(name.name()).part("push").with("tag", name.reference());
         invocation
-                .daemon()
                 .streams()
                 .post(
                         route.toString(),

@@ -40,10 +40,8 @@ public final class StackBuild {
         if (invocation.is("dry-run")) {
             jobs.forEach(job -> job.names().forEach(name -> {
                 pinned.put(name.familiar(), PLACEHOLDER);
-                invocation
-                        .console()
-                        .warn("Would build " + name.familiar() + " for " + String.join(", ", job.platforms())
-                                + ". The plan assumes that the image changes, and shows it as " + PLACEHOLDER);
+                invocation.warn("Would build " + name.familiar() + " for " + String.join(", ", job.platforms())
+                        + ". The plan assumes that the image changes, and shows it as " + PLACEHOLDER);
             }));
             return withImages(stack, pinned).clearBuildOnly().build();
         }

@@ -19,6 +19,7 @@ import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.cli.user.UserCommands;
 import dev.muster.host.DurationText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,17 +58,11 @@ public final class ClientCommands {
                 .duration("cert-expiry", "8760h0m0s", "How long the certificate is valid")
                 .text("out", 'o', "directory", "", "Where to write ca.pem, cert.pem and key.pem (default ./CLIENT)")
                 .quiet("Print the directory only")
-                .text(
-                        "role",
-                        "string",
-                        "viewer",
-                        "viewer: read-only; responder: can also scale, restart and roll back; deployer: can also"
-                                + " change images; operator: can also change what runs, and so can become root on the"
-                                + " nodes and admin; admin: everything");
+                .addAll(UserCommands.roleFlag());
     }
 
     private static void create(Invocation invocation) {
-        String name = invocation.operands().getFirst();
+        String name = invocation.first();
         String out = invocation.text("out").isEmpty() ? name : invocation.text("out");
         var files = new CertificateFiles(invocation.console().directory().resolve(out));
         var request = CreateClientRequest.newBuilder()

@@ -35,11 +35,6 @@ final class CommandHints {
 
     private CommandHints() {}
 
-    private static String inPlaceOf(String words) {
-        String instead = INSTEAD.get(words);
-        return instead == null ? "" : "\nUse: " + instead;
-    }
-
     /**
      * A hint to print below the error about an unknown command; empty if there is none.
      *
@@ -47,9 +42,9 @@ final class CommandHints {
      * @param known the words that are valid in place of the last word
      */
     static String of(String words, Collection<String> known) {
-        String instead = inPlaceOf(words);
-        if (!instead.isEmpty()) {
-            return instead;
+        String instead = INSTEAD.get(words);
+        if (instead != null) {
+            return "\nUse: " + instead;
         }
         String last = words.substring(words.lastIndexOf(' ') + 1);
         // Short words are all similar, so only those with the same first letter are suggested.

@@ -5,7 +5,6 @@ import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
-import dev.muster.cli.flag.Flag;
 import dev.muster.cli.flag.FlagParser;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.flag.UsageFailure;
@@ -185,16 +184,14 @@ public final class CommandTree {
                             .isPresent();
             boolean shortTakesNext = word.length() == 2
                     && word.charAt(0) == '-'
-                    && flags.all().stream().anyMatch(flag -> takesValue(flag, word.charAt(1)));
+                    && flags.shorthand(word.charAt(1))
+                            .filter(flag -> !flag.isBoolean())
+                            .isPresent();
             if (takesNext || shortTakesNext) {
                 i++;
             }
         }
         return false;
-    }
-
-    private static boolean takesValue(Flag flag, char shorthand) {
-        return flag.shorthand() == shorthand && !flag.isBoolean();
     }
 
     private static void checkNumber(Command command, String path, int number) {

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.muster.api.Filter;
 import dev.muster.api.text.JsonValue;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.json.Json;
@@ -98,5 +99,12 @@ public record Invocation(
 
     public CommandFailure failure(String message) {
         return new CommandFailure(message);
+    }
+
+    /** Reads a key or a password without showing it. */
+    public String askSecret(String what, String question) {
+        return Question.secret(console, question)
+                .orElseThrow(() -> new CommandFailure("this terminal would show the " + what
+                        + ": pass it on standard input instead (stty does not work here)"));
     }
 }

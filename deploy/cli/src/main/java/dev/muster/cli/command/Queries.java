@@ -2,10 +2,10 @@ package dev.muster.cli.command;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
-import dev.muster.api.Filter;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
+import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoRequest;
@@ -15,6 +15,7 @@ import dev.muster.api.Task;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import dev.muster.api.container.DeviceRequests;
+import dev.muster.cli.flag.Filters;
 import dev.muster.cli.transport.Daemon;
 import java.util.List;
 
@@ -45,8 +46,7 @@ public final class Queries {
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .toList();
-        var request = ListNodesRequest.newBuilder()
-                .addFilters(Filter.newBuilder().setKey("id").addAllValues(ids));
+        var request = ListNodesRequest.newBuilder().addFilters(Filters.filter("id", ids));
         return ids.isEmpty()
                 ? List.of()
                 : invocation.call(ControlCalls.listNodes(), request.build()).getNodesList();
@@ -65,5 +65,10 @@ public final class Queries {
     /** What the daemon knows about its own node. */
     public static NodeInfoResponse self(Daemon daemon) {
         return daemon.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+    }
+
+    public static List<Task> tasksOf(Invocation invocation, List<String> serviceIds) {
+        var request = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", serviceIds));
+        return invocation.call(ControlCalls.listTasks(), request.build()).getTasksList();
     }
 }

@@ -4,10 +4,7 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.muster.host.ResourceText;
 
 /** {@code muster completion bash|zsh}. */
 public final class CompletionCommand {
@@ -24,13 +21,6 @@ public final class CompletionCommand {
         if (!shell.equals("bash") && !shell.equals("zsh")) {
             throw new CommandFailure("unknown shell " + shell + ": valid options are bash and zsh");
         }
-        try (InputStream script = CompletionCommand.class.getResourceAsStream("completion." + shell)) {
-            if (script == null) {
-                throw new IllegalStateException("completion." + shell + " is missing from the jar");
-            }
-            invocation.console().out().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        invocation.console().out().print(ResourceText.of(CompletionCommand.class, "completion." + shell));
     }
 }

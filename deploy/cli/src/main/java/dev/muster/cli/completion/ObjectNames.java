@@ -11,6 +11,7 @@ import dev.muster.api.ListSharedImagesRequest;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.User;
 import dev.muster.api.Volume;
@@ -45,7 +46,7 @@ record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
         try {
             return switch (kind) {
                 case "context" -> contexts.get();
-                case "service" -> services().stream().map(ObjectNames::name).toList();
+                case "service" -> services().stream().map(Names::of).toList();
                 case "stack" ->
                     services().stream()
                             .map(service -> service.getSpec().getAnnotations().getLabelsOrDefault(NAMESPACE, ""))
@@ -76,22 +77,20 @@ record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
                             .map(node -> node.getDescription().getHostname())
                             .toList();
                 case "network" ->
-                    Queries.networks(daemon).stream()
-                            .map(network -> network.getSpec().getAnnotations().getName())
-                            .toList();
+                    Queries.networks(daemon).stream().map(Names::of).toList();
                 case "secret" ->
                     daemon
                             .call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
                             .getSecretsList()
                             .stream()
-                            .map(secret -> secret.getSpec().getAnnotations().getName())
+                            .map(Names::of)
                             .toList();
                 case "config" ->
                     daemon
                             .call(ControlCalls.listConfigs(), ListConfigsRequest.getDefaultInstance())
                             .getConfigsList()
                             .stream()
-                            .map(config -> config.getSpec().getAnnotations().getName())
+                            .map(Names::of)
                             .toList();
                 default -> ofNodes(kind);
             };
@@ -132,7 +131,8 @@ record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
 
     private static Stream<String> slots(Service service) {
         long replicas = Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : 0;
-        return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, replicas)).mapToObj(slot -> name(service) + "." + slot);
+        return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, replicas))
+                .mapToObj(slot -> Names.of(service) + "." + slot);
     }
 
     /** Without templates, which are no names. */
@@ -158,9 +158,5 @@ record ObjectNames(Daemon daemon, Supplier<List<String>> contexts) {
     private List<Service> services() {
         return daemon.call(ControlCalls.listServices(), ListServicesRequest.getDefaultInstance())
                 .getServicesList();
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 }

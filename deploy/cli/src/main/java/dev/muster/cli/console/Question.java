@@ -20,9 +20,7 @@ public final class Question {
 
     /** Asks a yes/no question. Every answer except yes counts as no. */
     public static boolean ask(Console console, String question) {
-        console.out().print(question);
-        console.out().flush();
-        String word = LetterCase.lower(line(console.in()).strip());
+        String word = LetterCase.lower(line(console, question));
         return word.equals("y") || word.equals("yes");
     }
 

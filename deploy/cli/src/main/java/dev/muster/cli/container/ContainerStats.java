@@ -9,12 +9,12 @@ import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.SizeText;
+import dev.muster.host.Sleep;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** {@code stats}: the resource usage of containers, shown once or refreshed every second. */
@@ -45,7 +45,7 @@ final class ContainerStats {
     static void run(Invocation invocation) {
         var format = ClientSettings.format(invocation, "statsFormat");
         var before = sample(invocation);
-        while (pause()) {
+        while (Sleep.trySleep(Duration.ofSeconds(1))) {
             var now = sample(invocation);
             var last = before;
             var rows = now.entrySet().stream()
@@ -60,15 +60,6 @@ final class ContainerStats {
                 break;
             }
             before = now;
-        }
-    }
-
-    private static boolean pause() {
-        try {
-            return !new CountDownLatch(1).await(1, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

@@ -66,7 +66,7 @@ record CopyCommand(Invocation invocation) {
     }
 
     private void run() {
-        var source = invocation.operands().getFirst();
+        var source = invocation.first();
         var destination = invocation.operands().getLast();
         var from = ContainerPath.of(source);
         var to = ContainerPath.of(destination);

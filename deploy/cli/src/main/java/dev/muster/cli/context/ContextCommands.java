@@ -12,7 +12,6 @@ import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.DaemonAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,8 +138,7 @@ public final class ContextCommands {
         if (endpoint.host().isEmpty()) {
             throw new CommandFailure("--docker needs a host, such as host=ssh://root@node-1");
         }
-        Map<String, Object> document = new LinkedHashMap<>(endpoint.in(before));
-        document.remove("Name");
+        Map<String, Object> document = endpoint.in(before);
         Map<String, Object> metadata = Json.copy(Context.part(before, "Metadata"));
         invocation.arguments().find("description").ifPresent(text -> metadata.put("Description", text));
         document.put("Metadata", metadata);

@@ -152,9 +152,7 @@ final class ContextTransfer {
         }
         try {
             if (Json.parse(new String(meta, StandardCharsets.UTF_8)) instanceof Map<?, ?> parsed) {
-                Map<String, Object> document = Json.copy(parsed);
-                document.remove("Name");
-                return document;
+                return Json.copy(parsed);
             }
         } catch (IllegalArgumentException _) {
             // Reported below.

@@ -10,16 +10,14 @@ import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
+import dev.muster.host.ResourceText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -99,7 +97,7 @@ record Host(Optional<Target> target, LongSupplier nanos) {
     }
 
     private String run(String script, List<String> arguments, List<Path> input, Duration limit, String what) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", script(script), "muster"));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", ResourceText.of(Host.class, script), "muster"));
         words.addAll(arguments);
         Subprocess ended = Subprocess.run(asRoot(words), input, limit, what);
         if (ended.status() != 0) {
@@ -147,14 +145,6 @@ record Host(Optional<Target> target, LongSupplier nanos) {
             return Files.size(file);
         } catch (IOException failure) {
             throw new CommandFailure("cannot read " + failure.getMessage());
-        }
-    }
-
-    static String script(String name) {
-        try (InputStream script = Objects.requireNonNull(Host.class.getResourceAsStream(name))) {
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
         }
     }
 }

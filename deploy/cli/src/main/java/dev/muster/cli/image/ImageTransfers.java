@@ -9,6 +9,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.progress.TransferProgress;
+import dev.muster.cli.share.Sharing;
 import dev.muster.cli.transport.Route;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +43,7 @@ public final class ImageTransfers {
 
     private static void pull(Invocation invocation) {
         String name = invocation.first();
-        ImageReference ref = reference(name);
+        ImageReference ref = Sharing.reference(name);
         boolean all = invocation.is("all-tags");
         if (all && hasTag(name)) {
             throw new CommandFailure("tag can't be used with --all-tags/-a");
@@ -61,16 +62,8 @@ public final class ImageTransfers {
 
     /** Pulls without printing on standard output, for commands whose standard output belongs to a container. */
     public static void pullQuietly(Invocation invocation, String name) {
-        ImageReference ref = reference(name);
+        ImageReference ref = Sharing.reference(name);
         follow(invocation, ImageCommands.IMAGES.part("create").with("fromImage", ref.toString()), ref, true);
-    }
-
-    private static ImageReference reference(String name) {
-        try {
-            return ImageReference.parse(name);
-        } catch (IllegalArgumentException failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()));
-        }
     }
 
     /** Whether the name has a tag or a digest. */
@@ -98,7 +91,7 @@ public final class ImageTransfers {
 
     private static void push(Invocation invocation) {
         String name = invocation.first();
-        ImageReference ref = reference(name);
+        ImageReference ref = Sharing.reference(name);
         boolean all = invocation.is("all-tags");
         if (all && hasTag(name)) {
             throw new CommandFailure("tag can't be used with --all-tags/-a");
@@ -147,9 +140,8 @@ public final class ImageTransfers {
         Path target = invocation.console().directory().resolve(file);
         Path beside = target.resolveSibling(target.getFileName() + ".new");
         try {
-            Route from = route;
             try (OutputStream out = Files.newOutputStream(beside)) {
-                invocation.streams().get(from.toString(), body -> copy(body, out));
+                invocation.streams().get(route.toString(), body -> copy(body, out));
             }
             Files.move(beside, target, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
@@ -242,7 +234,7 @@ public final class ImageTransfers {
 
     private static void importFiles(Invocation invocation) {
         List<String> words = invocation.operands();
-        String name = words.size() == 2 ? reference(words.getLast()).toString() : "";
+        String name = words.size() == 2 ? Sharing.reference(words.getLast()).toString() : "";
         Route route = ImageCommands.IMAGES
                 .part("create")
                 .with("fromSrc", "-")

@@ -25,15 +25,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Gives the cluster access to the swarm's images: by the user's registry logins, or else from this host's Docker. */
-final class SwarmImages {
+record SwarmImages(Invocation invocation) {
     /** Where the daemon reads the swarm. The user's DOCKER_HOST or context may lead to Muster. */
     private static final String DOCKER = "unix:///var/run/docker.sock";
-
-    private final Invocation invocation;
-
-    SwarmImages(Invocation invocation) {
-        this.invocation = invocation;
-    }
 
     /** The user's logins for those registries of the groups for which the cluster has none. */
     List<SetRegistryLoginRequest> missingLogins(List<GroupPlan> groups) {

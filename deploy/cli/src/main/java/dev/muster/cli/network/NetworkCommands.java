@@ -5,6 +5,7 @@ import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.Driver;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.ListNetworksRequest;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
@@ -124,8 +125,7 @@ public final class NetworkCommands {
                 .addAllFilters(invocation.filters())
                 .build();
         var found = invocation.call(ControlCalls.listNetworks(), request).getNetworksList();
-        List<Network> networks = NaturalOrder.sort(
-                found, network -> network.getSpec().getAnnotations().getName());
+        List<Network> networks = NaturalOrder.sort(found, Names::of);
         Function<Network, String> id =
                 network -> invocation.is("no-trunc") ? network.getId() : Words.shortId(network.getId());
         LISTING.list(invocation, "networksFormat", networks, id, network -> row(network, id.apply(network)));

@@ -21,8 +21,7 @@ final class DiskCommands {
     private DiskCommands() {}
 
     static void list(Invocation invocation) {
-        var request =
-                NodeContentsRequest.newBuilder().setNode(invocation.operands().getFirst());
+        var request = NodeContentsRequest.newBuilder().setNode(invocation.first());
         var contents = invocation.call(ControlCalls.nodeContents(), request.build());
         ITEMS.print(invocation, contents.getItemsList(), DiskCommands::row);
         int more = contents.getContainers().getCount()
@@ -67,7 +66,7 @@ final class DiskCommands {
     }
 
     static int prune(Invocation invocation) {
-        String node = invocation.operands().getFirst();
+        String node = invocation.first();
         var request = PlanPruneRequest.newBuilder().setNode(node).setRollbacks(invocation.is("rollbacks"));
         request.addAllKinds(NodeItems.kinds(invocation::is));
         if (request.getKindsCount() == 0) {

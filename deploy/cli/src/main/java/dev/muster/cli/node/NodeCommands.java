@@ -5,7 +5,6 @@ import dev.muster.api.Availability;
 import dev.muster.api.Filter;
 import dev.muster.api.Ids;
 import dev.muster.api.ListNodesRequest;
-import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.ServiceRevision;
@@ -193,9 +192,7 @@ public final class NodeCommands {
         if (node.getDescription().getDevicesCount() == 0) {
             return List.of();
         }
-        var request = ListTasksRequest.newBuilder()
-                .addFilters(Filter.newBuilder().setKey("node").addValues(node.getId()));
-        var tasks = invocation.call(ControlCalls.listTasks(), request.build());
+        var tasks = TaskTable.fetch(invocation, List.of(Filters.filter("node", node.getId())));
         return DeviceUse.of(
                 node,
                 tasks.getTasksList(),

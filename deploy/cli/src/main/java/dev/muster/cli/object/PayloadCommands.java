@@ -91,9 +91,8 @@ public final class PayloadCommands {
     }
 
     private void create(Invocation invocation) {
-        var annotations = Annotations.newBuilder()
-                .setName(invocation.operands().getFirst())
-                .putAllLabels(Pairs.map(invocation.list("label")));
+        var annotations =
+                Annotations.newBuilder().setName(invocation.first()).putAllLabels(Pairs.map(invocation.list("label")));
         var templating = Optional.of(invocation.text("template-driver"))
                 .filter(name -> !name.isEmpty())
                 .map(name -> Driver.newBuilder().setName(name).build());
@@ -178,7 +177,7 @@ public final class PayloadCommands {
 
     /** Changes the labels or the content. Services that use the object get the new content. */
     private void update(Invocation invocation) {
-        String name = invocation.operands().getFirst();
+        String name = invocation.first();
         ByteString data = newData(invocation);
         Map<String, String> services = ReadModifyWrite.make(() -> {
             Item before = kind.get(invocation, name);

@@ -6,7 +6,6 @@ import dev.muster.api.Plugin;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Reachability;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.network.PortAddresses;
 import dev.muster.api.text.LetterCase;
 import dev.muster.stack.grammar.Vocabulary;
@@ -85,15 +84,6 @@ public final class Words {
         return byType;
     }
 
-    public static String mode(ServiceSpec spec) {
-        return switch (spec.getModeCase()) {
-            case GLOBAL -> "global";
-            case REPLICATED_JOB -> "replicated job";
-            case GLOBAL_JOB -> "global job";
-            case REPLICATED, MODE_NOT_SET -> "replicated";
-        };
-    }
-
     /** {@code *:80->80/tcp}, neighbours merged to {@code *:80-82->80-82/tcp}. */
     public static String ports(List<PortConfig> ports) {
         List<PortConfig> sorted = ports.stream()
@@ -130,10 +120,7 @@ public final class Words {
 
     /** Describes the ports that a task has on its own host. */
     public static String hostPorts(List<PortConfig> ports) {
-        return ports.stream()
-                .map(port -> where(port) + port.getPublishedPort() + "->" + port.getTargetPort() + "/"
-                        + Vocabulary.PORT_PROTOCOL.word(port.getProtocol()))
-                .collect(Collectors.joining(","));
+        return ports.stream().map(port -> range(port, port)).collect(Collectors.joining(","));
     }
 
     private static String where(PortConfig port) {

@@ -88,7 +88,7 @@ final class Convergence {
 
     private View progress(Snapshot now, long nanos) {
         Service service = now.service();
-        if (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob()) {
+        if (Replicas.isJob(service.getSpec())) {
             return job(now);
         }
         if (Snapshot.isOnTrial(service)) {
@@ -314,7 +314,7 @@ final class Convergence {
 
     private View job(Snapshot now) {
         var spec = now.service().getSpec();
-        boolean replicated = !spec.hasGlobal() && !spec.hasGlobalJob();
+        boolean replicated = !Replicas.isGlobal(spec);
         long iteration = now.service().getJobStatus().getIteration();
         List<Task> tasks = now.tasks().stream()
                 .filter(task -> task.getJobIteration() == iteration)

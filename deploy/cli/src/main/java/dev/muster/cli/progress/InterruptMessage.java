@@ -1,7 +1,6 @@
 package dev.muster.cli.progress;
 
 import dev.muster.cli.command.Invocation;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Prints a message when the user ends the wait with Ctrl-C. The work continues in the cluster. Active until it is closed.
@@ -9,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class InterruptMessage implements AutoCloseable {
 
     private final Thread hook;
-    private final AtomicBoolean suppressed = new AtomicBoolean();
+    private volatile boolean suppressed;
 
     /**
      * Installs the message.
@@ -19,7 +18,7 @@ final class InterruptMessage implements AutoCloseable {
      */
     InterruptMessage(Invocation invocation, boolean quiet, String command, int exitCode) {
         this.hook = new Thread(() -> {
-            if (!quiet && !suppressed.get()) {
+            if (!quiet && !suppressed) {
                 invocation
                         .console()
                         .out()
@@ -33,7 +32,7 @@ final class InterruptMessage implements AutoCloseable {
 
     /** Suppresses the message while everything has converged. */
     void suppress(boolean converged) {
-        suppressed.set(converged);
+        suppressed = converged;
     }
 
     @Override

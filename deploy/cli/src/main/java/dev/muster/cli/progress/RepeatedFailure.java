@@ -92,7 +92,7 @@ final class RepeatedFailure {
             earlierRestarts.clear();
             ignoreNext = false;
         }
-        boolean job = toComplete || isJob(now.service());
+        boolean job = toComplete || Replicas.isJob(now.service().getSpec());
         Map<String, List<Task>> places = byPlace(now);
         for (var place : places.entrySet()) {
             List<Task> tasks = place.getValue();
@@ -193,20 +193,12 @@ final class RepeatedFailure {
     private static Duration stallLimit(Service service) {
         var restart = service.getSpec().getTask().getRestart();
         boolean always = restart.getCondition() == RestartPolicy.Condition.ANY && restart.getMaxAttempts() == 0;
-        return always && !isJob(service) ? LONG_STALL_LIMIT : STALL_LIMIT;
-    }
-
-    private static boolean isJob(Service service) {
-        return service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
-    }
-
-    private static boolean isPerNode(Service service) {
-        return service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob();
+        return always && !Replicas.isJob(service.getSpec()) ? LONG_STALL_LIMIT : STALL_LIMIT;
     }
 
     private static Map<String, List<Task>> byPlace(Snapshot now) {
-        boolean perNode = isPerNode(now.service());
-        boolean job = isJob(now.service());
+        boolean perNode = Replicas.isGlobal(now.service().getSpec());
+        boolean job = Replicas.isJob(now.service().getSpec());
         long iteration = now.service().getJobStatus().getIteration();
         Map<String, List<Task>> places = new TreeMap<>();
         now.tasks().stream()

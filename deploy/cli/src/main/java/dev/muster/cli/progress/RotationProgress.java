@@ -16,16 +16,10 @@ import java.util.stream.Collectors;
 /** Waits until every node has moved to the cluster's new root, and shows how many have. Runs on the calling thread. */
 public final class RotationProgress {
 
-    private final Invocation invocation;
-    private final boolean quiet;
-
-    public RotationProgress(Invocation invocation, boolean quiet) {
-        this.invocation = invocation;
-        this.quiet = quiet;
-    }
+    private RotationProgress() {}
 
     /** Returns when every node has the new root. Ctrl-C ends the wait, not the rotation. */
-    public void await() {
+    public static void await(Invocation invocation, boolean quiet) {
         new Watch(invocation, quiet).until(() -> view(Queries.cluster(invocation), Queries.nodes(invocation.daemon())));
     }
 

@@ -7,7 +7,7 @@ import dev.muster.api.Task;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
@@ -76,10 +76,7 @@ record LogTarget(LogSelector selector, boolean tty) {
         return parts.length != 2
                 ? Optional.empty()
                 : service(invocation, parts[0]).flatMap(service -> {
-                    List<String> tasks = TaskTable.fetch(
-                                    invocation, List.of(Filters.filter("service", service.getId())))
-                            .getTasksList()
-                            .stream()
+                    List<String> tasks = Queries.tasksOf(invocation, List.of(service.getId())).stream()
                             .filter(task -> TaskTable.place(task).equals(parts[1]))
                             .map(Task::getId)
                             .toList();

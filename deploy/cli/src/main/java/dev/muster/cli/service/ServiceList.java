@@ -3,6 +3,7 @@ package dev.muster.cli.service;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.call.ControlCalls;
@@ -44,9 +45,7 @@ public final class ServiceList {
     }
 
     public static void print(Invocation invocation, ListServicesResponse found) {
-        List<Service> services = NaturalOrder.sort(
-                found.getServicesList(),
-                service -> service.getSpec().getAnnotations().getName());
+        List<Service> services = NaturalOrder.sort(found.getServicesList(), Names::of);
         if (Listing.isQuiet(invocation)) {
             services.forEach(service -> invocation.print(Words.shortId(service.getId())));
             return;
@@ -91,7 +90,7 @@ public final class ServiceList {
         return Row.of(
                         "ID", Words.shortId(service.getId()),
                         "Name", spec.getAnnotations().getName(),
-                        "Mode", Words.mode(spec),
+                        "Mode", Replicas.mode(spec).replace('-', ' '),
                         "Replicas", replicas(service, counts) + marks.of(service),
                         "Image", Words.image(spec.getTask().getContainer().getImage()),
                         "Ports", Words.ports(service.getEndpoint().getPortsList()))

@@ -12,11 +12,11 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
-import dev.muster.cli.task.TaskTable;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.transport.DaemonFailure;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -44,8 +44,8 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         }
 
         try {
-            var tasks = TaskTable.fetch(invocation, List.of(Filters.filter("service", ids)));
-            return new ServiceMarks(tasks.getTasksList().stream().collect(Collectors.groupingBy(Task::getServiceId)));
+            var tasks = Queries.tasksOf(invocation, ids);
+            return new ServiceMarks(tasks.stream().collect(Collectors.groupingBy(Task::getServiceId)));
         } catch (DaemonFailure failure) {
             if (!failure.isNotFound()) {
                 throw failure;
@@ -67,9 +67,7 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
     /** Whether a task may end for good. A job is left out: its count shows its completions. */
     private static boolean mayComplete(Service service) {
         var spec = service.getSpec();
-        return !spec.hasReplicatedJob()
-                && !spec.hasGlobalJob()
-                && spec.getTask().getRestart().getCondition() != RestartPolicy.Condition.ANY;
+        return !Replicas.isJob(spec) && spec.getTask().getRestart().getCondition() != RestartPolicy.Condition.ANY;
     }
 
     /** Such as {@code " (1 failed) (update paused)"}; empty if there is nothing to mark. */

@@ -18,6 +18,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.output.Outline;
 import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.value.Pairs;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
 import dev.muster.stack.grammar.NanoCpus;
@@ -50,7 +51,7 @@ final class ServicePretty {
         out.lineIf("Follow Error", service.getFollow().getError());
         out.lineIf("Rolled Back Digests", String.join(", ", service.getFollow().getRolledBackList()));
         placement(spec.getTask().getPlacement());
-        if (!spec.hasReplicatedJob() && !spec.hasGlobalJob()) {
+        if (!Replicas.isJob(spec)) {
             UpdateConfig absent = SpecParts.defaultUpdate();
             update("UpdateConfig", "Update order", spec.hasUpdate() ? spec.getUpdate() : absent);
             update("RollbackConfig", "Rollback order", spec.hasRollback() ? spec.getRollback() : absent);
@@ -103,9 +104,7 @@ final class ServicePretty {
         if (placement.getSpreadCount() > 0) {
             out.line(
                     "Preferences",
-                    placement.getSpreadList().stream()
-                            .map(spread -> "spread=" + spread)
-                            .toList());
+                    placement.getSpreadList().stream().map(Pairs::preference).toList());
         }
         out.lineIf("Max Replicas Per Node", placement.getMaxReplicas()).end();
     }
@@ -113,7 +112,7 @@ final class ServicePretty {
     private void update(String title, String order, UpdateConfig config) {
         out.section(title).line("Parallelism", config.getParallelism());
         if (config.hasDelay()) {
-            out.line("Delay", duration(config.getDelay()));
+            out.line("Delay", DurationText.compact(Durations.duration(config.getDelay())));
         }
         out.line("On failure", LetterCase.lower(config.getFailureAction().name()));
         out.line(
@@ -124,10 +123,6 @@ final class ServicePretty {
                 config.getMaxFailureRatio() == 0 ? "0" : Float.toString(config.getMaxFailureRatio()));
         out.line(order, LetterCase.lower(config.getOrder().name()).replace('_', '-'))
                 .end();
-    }
-
-    private static String duration(com.google.protobuf.Duration duration) {
-        return DurationText.compact(Durations.duration(duration));
     }
 
     private void container(ContainerSpec container) {

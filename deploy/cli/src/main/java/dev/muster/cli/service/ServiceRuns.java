@@ -13,13 +13,12 @@ import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.progress.Progress;
-import dev.muster.cli.task.TaskTable;
 import dev.muster.host.DurationText;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +69,7 @@ final class ServiceRuns {
     }
 
     static List<Row> rows(Invocation invocation, Service job) {
-        var tasks = tasks(invocation, job);
+        var tasks = Queries.tasksOf(invocation, List.of(job.getId()));
         return JobRuns.newestFirst(job).stream()
                 .map(run -> row(run, RunRetention.tasks(run, tasks).size(), invocation.now()))
                 .toList();
@@ -87,7 +86,8 @@ final class ServiceRuns {
             throw new CommandFailure(
                     "job " + name + " has no run " + number + ": see `muster service history " + name + "`");
         }
-        var tasks = RunRetention.tasks(JobRun.newBuilder().setIteration(number).build(), tasks(invocation, job));
+        var run = JobRun.newBuilder().setIteration(number).build();
+        var tasks = RunRetention.tasks(run, Queries.tasksOf(invocation, List.of(job.getId())));
         if (tasks.isEmpty()) {
             throw new CommandFailure("run " + number + " has no logs: "
                     + (number == latest
@@ -103,11 +103,6 @@ final class ServiceRuns {
         }
         var ids = tasks.stream().limit(RunRetention.MAX_READ).map(Task::getId).toList();
         return LogTarget.of(LogSelector.newBuilder().addAllTaskIds(ids), job);
-    }
-
-    private static List<Task> tasks(Invocation invocation, Service job) {
-        return TaskTable.fetch(invocation, List.of(Filters.filter("service", job.getId())))
-                .getTasksList();
     }
 
     private static Row row(JobRun run, int tasks, Instant now) {

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** {@code service scale}: after an error with one service, the others are still scaled. */
 final class ServiceScale {
@@ -48,20 +47,15 @@ final class ServiceScale {
             }
         }
         if (!invocation.is("detach")) {
-            scaled.forEach(
-                    (id, name) -> await(invocation, id).ifPresent(problem -> problems.add(name + ": " + problem)));
+            scaled.forEach((id, name) -> {
+                try {
+                    new Progress(invocation, false).await(id);
+                } catch (CommandFailure failure) {
+                    problems.add(name + ": " + failure.getMessage());
+                }
+            });
         }
         CommandFailure.throwIfAny(problems);
-    }
-
-    /** Why the service does not converge; empty if it does. The other services are waited for in any case. */
-    private static Optional<String> await(Invocation invocation, String id) {
-        try {
-            new Progress(invocation, false).await(id);
-            return Optional.empty();
-        } catch (CommandFailure failure) {
-            return Optional.ofNullable(failure.getMessage());
-        }
     }
 
     /** The managers only warn, because they cannot tell a wish to scale from a count that a client sends back. */

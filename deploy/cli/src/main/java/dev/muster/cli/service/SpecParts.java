@@ -28,10 +28,6 @@ final class SpecParts {
         "health-retries"
     };
 
-    private static final String[] RESTART = {
-        "restart-condition", "restart-delay", "restart-max-attempts", "restart-window"
-    };
-
     private SpecParts() {}
 
     /** Applies the flags for updates and for rollbacks. */
@@ -87,7 +83,7 @@ final class SpecParts {
     }
 
     static boolean hasRestartFlags(Arguments flags) {
-        return flags.hasAny(RESTART);
+        return flags.hasAny("restart-condition", "restart-delay", "restart-max-attempts", "restart-window");
     }
 
     static RestartPolicy defaultRestart() {

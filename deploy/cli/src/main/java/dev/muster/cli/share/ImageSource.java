@@ -49,13 +49,10 @@ final class ImageSource {
     private Optional<ImageArchive> fromNode(String name, List<String> reasons) {
         var archive = new AtomicReference<ImageArchive>();
         try {
-            invocation
-                    .daemon()
-                    .streams()
-                    .get(Route.to("/images/get").with("names", name).toString(), body -> {
-                        announce(name, "the node");
-                        archive.set(ImageArchive.read(console, "the node's archive", body));
-                    });
+            invocation.streams().get(Route.to("/images/get").with("names", name).toString(), body -> {
+                announce(name, "the node");
+                archive.set(ImageArchive.read(console, "the node's archive", body));
+            });
         } catch (DaemonFailure failure) {
             if (!failure.isNotFound()) {
                 throw failure;

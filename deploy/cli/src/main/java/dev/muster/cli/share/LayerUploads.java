@@ -15,18 +15,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Sends layers in parts over one connection, and goes on where the manager says. Compresses one layer ahead. */
-final class LayerUploads {
+record LayerUploads(Invocation invocation, ShareProgress progress) {
 
     /** Each part costs a round trip: at 50 ms, this size allows 60 MB/s. */
     static final int PART_BYTES = 3 << 20;
-
-    private final Invocation invocation;
-    private final ShareProgress progress;
-
-    LayerUploads(Invocation invocation, ShareProgress progress) {
-        this.invocation = invocation;
-        this.progress = progress;
-    }
 
     List<Blob> send(List<ArchivedImage.Layer> layers) {
         List<Blob> sent = new ArrayList<>();

@@ -47,7 +47,7 @@ public final class ShareCommands {
 
     private static void share(Invocation invocation) {
         var sharing = new Sharing(invocation, invocation.is("quiet"));
-        if (invocation.arguments().has("input")) {
+        if (invocation.has("input")) {
             shareArchive(invocation, sharing);
             return;
         }
@@ -72,7 +72,7 @@ public final class ShareCommands {
     }
 
     private static void shareArchive(Invocation invocation, Sharing sharing) {
-        if (invocation.arguments().has("from")) {
+        if (invocation.has("from")) {
             throw new UsageFailure("--from and --input cannot be combined", UsageFailure.FLAG);
         }
         List<String> names = invocation.operands().stream().map(Sharing::tagged).toList();
@@ -106,7 +106,7 @@ public final class ShareCommands {
     }
 
     public static void prune(Invocation invocation) {
-        if (invocation.is("all") || invocation.arguments().has("filter")) {
+        if (invocation.is("all") || invocation.has("filter")) {
             throw new UsageFailure(
                     "--shared cannot be combined with --all or --filter. To remove a name, use `muster image unshare`",
                     UsageFailure.FLAG);
@@ -123,9 +123,7 @@ public final class ShareCommands {
                         .toList());
         Prune.printSpace(invocation.console(), pruned.getBytes());
         if (pruned.getBusy() > 0) {
-            invocation
-                    .console()
-                    .warn("Kept " + pruned.getBusy() + " that a deploy may need soon: try again in a minute.");
+            invocation.warn("Kept " + pruned.getBusy() + " that a deploy may need soon: try again in a minute.");
         }
     }
 
@@ -148,10 +146,8 @@ public final class ShareCommands {
                 .getServicesList();
         invocation.print("Unshared: " + name);
         if (!services.isEmpty()) {
-            invocation
-                    .console()
-                    .warn("The image is kept for " + String.join(", ", services)
-                            + ". From now on, stacks and commands that use " + name + " pull it from its registry.");
+            invocation.warn("The image is kept for " + String.join(", ", services)
+                    + ". From now on, stacks and commands that use " + name + " pull it from its registry.");
         }
     }
 }

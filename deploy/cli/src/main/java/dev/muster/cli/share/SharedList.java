@@ -80,10 +80,8 @@ public final class SharedList {
                                 .map(line -> row(invocation, line, list.getManagers()))
                                 .toList());
         if (lines.stream().anyMatch(line -> line.entry().getImage().getHoldersCount() == 0)) {
-            invocation
-                    .console()
-                    .warn(
-                            "WARNING: no manager has the layers of the images that are marked as lost. Share or build them again.");
+            invocation.warn(
+                    "WARNING: no manager has the layers of the images that are marked as lost. Share or build them again.");
         }
     }
 

@@ -102,7 +102,7 @@ public final class Sharing {
             invocation.print("Sharing " + name + ": " + summary(response, sent, layers.size()));
             invocation.console().out().flush();
         }
-        response.getWarningsList().forEach(warning -> invocation.console().warn("WARNING: " + warning));
+        response.getWarningsList().forEach(warning -> invocation.warn("WARNING: " + warning));
         return response;
     }
 
@@ -143,10 +143,8 @@ public final class Sharing {
                     + String.join(", ", platforms) + "): save only one, or save them with names");
         }
         if (!absent.isEmpty()) {
-            invocation
-                    .console()
-                    .warn("WARNING: " + name + " is shared for " + String.join(", ", platforms)
-                            + " only: the archive does not contain " + absent);
+            invocation.warn("WARNING: " + name + " is shared for " + String.join(", ", platforms)
+                    + " only: the archive does not contain " + absent);
         }
     }
 
@@ -179,7 +177,7 @@ public final class Sharing {
         return reference.familiar();
     }
 
-    static ImageReference reference(String name) {
+    public static ImageReference reference(String name) {
         try {
             return ImageReference.parse(name);
         } catch (IllegalArgumentException failure) {

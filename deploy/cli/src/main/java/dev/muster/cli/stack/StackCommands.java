@@ -14,6 +14,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeNames;
@@ -218,8 +219,7 @@ public final class StackCommands {
         if (services.isEmpty()) {
             return;
         }
-        var filters = List.of(Filters.filter("service", services));
-        while (!TaskTable.fetch(invocation, filters).getTasksList().stream().allMatch(TaskStates::ended)) {
+        while (!Queries.tasksOf(invocation, services).stream().allMatch(TaskStates::ended)) {
             Sleep.sleep(POLL);
         }
     }

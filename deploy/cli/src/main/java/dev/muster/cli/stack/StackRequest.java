@@ -204,9 +204,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         for (ServiceSpec service : specs.getServicesList()) {
             String registry =
                     ImageReference.registryOf(service.getTask().getContainer().getImage());
-            if (!auths.containsKey(registry)) {
-                auths.put(registry, credentials.header(registry));
-            }
+            auths.computeIfAbsent(registry, credentials::header);
         }
         auths.values().removeIf(String::isEmpty);
         return auths;

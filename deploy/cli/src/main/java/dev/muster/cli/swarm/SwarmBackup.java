@@ -81,7 +81,7 @@ final class SwarmBackup {
     /** The backup is good whether or not the cluster records it. An older daemon does not have the call. */
     private static void confirm(Invocation invocation) {
         try {
-            invocation.daemon().call(NodeCalls.confirmBackup(), ConfirmBackupRequest.getDefaultInstance());
+            invocation.call(NodeCalls.confirmBackup(), ConfirmBackupRequest.getDefaultInstance());
         } catch (DaemonFailure | UnreachableFailure failure) {
             if (!(failure instanceof DaemonFailure refused
                     && (refused.isNotFound() || refused.code().equals("unimplemented")))) {

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
-import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
@@ -49,7 +48,7 @@ final class SwarmCa {
         if (flags.is("detach")) {
             return;
         }
-        new RotationProgress(invocation, flags.is("quiet")).await();
+        RotationProgress.await(invocation, flags.is("quiet"));
         if (!flags.is("quiet")) {
             show(invocation);
         }
@@ -80,11 +79,8 @@ final class SwarmCa {
         if (certificate.isEmpty() && key.isEmpty()) {
             spec.setCaForceRotate(spec.getCaForceRotate() + 1);
         }
-        var request = UpdateClusterRequest.newBuilder()
-                .setVersion(cluster.getMeta().getVersion())
-                .setSpec(spec)
-                .build();
-        return invocation.call(ControlCalls.updateCluster(), request);
+        return SwarmUpdate.send(
+                invocation, cluster, UpdateClusterRequest.newBuilder().setSpec(spec));
     }
 
     private static void show(Invocation invocation) {

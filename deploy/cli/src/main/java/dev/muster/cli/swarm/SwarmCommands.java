@@ -126,12 +126,9 @@ public final class SwarmCommands {
     }
 
     private static UpdateClusterResponse rotateToken(Invocation invocation, boolean worker) {
-        var request = UpdateClusterRequest.newBuilder()
-                .setVersion(Queries.cluster(invocation).getMeta().getVersion())
-                .setRotateWorkerToken(worker)
-                .setRotateManagerToken(!worker)
-                .build();
-        return invocation.call(ControlCalls.updateCluster(), request);
+        var change =
+                UpdateClusterRequest.newBuilder().setRotateWorkerToken(worker).setRotateManagerToken(!worker);
+        return SwarmUpdate.send(invocation, Queries.cluster(invocation), change);
     }
 
     static String token(Invocation invocation, boolean worker) {

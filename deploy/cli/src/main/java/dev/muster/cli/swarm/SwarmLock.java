@@ -12,7 +12,6 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
-import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.UnreachableManagers;
 import dev.muster.cli.transport.DaemonFailure;
@@ -39,10 +38,7 @@ final class SwarmLock {
         if (info.getState() != LocalNodeState.LOCAL_LOCKED) {
             throw new CommandFailure("swarm is not locked");
         }
-        var key = Question.secret(invocation.console(), "Enter unlock key: ")
-                .orElseThrow(() -> new CommandFailure(
-                        "this terminal would show the key: pass it on standard input instead (stty does not"
-                                + " work here)"));
+        var key = invocation.askSecret("key", "Enter unlock key: ");
         var request = UnlockRequest.newBuilder().setKey(key).build();
         invocation.call(NodeCalls.unlock(), request);
     }
@@ -71,11 +67,8 @@ final class SwarmLock {
         if (!cluster.getSpec().getAutolock()) {
             throw new CommandFailure("cannot rotate because autolock is not turned on");
         }
-        var request = UpdateClusterRequest.newBuilder()
-                .setVersion(cluster.getMeta().getVersion())
-                .setRotateUnlockKey(true)
-                .build();
-        return invocation.call(ControlCalls.updateCluster(), request);
+        return SwarmUpdate.send(
+                invocation, cluster, UpdateClusterRequest.newBuilder().setRotateUnlockKey(true));
     }
 
     /** A manager that is down needs the old key once more. It gets the new key after it was unlocked. */

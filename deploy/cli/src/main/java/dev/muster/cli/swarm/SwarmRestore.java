@@ -217,10 +217,7 @@ final class SwarmRestore {
     }
 
     private static String key(Invocation invocation) {
-        return Question.secret(invocation.console(), "Enter the unlock key of the backup: ")
-                .orElseThrow(() -> new CommandFailure(
-                        "this terminal would show the key: pass it on standard input instead (stty does not"
-                                + " work here)"));
+        return invocation.askSecret("key", "Enter the unlock key of the backup: ");
     }
 
     private static String keyOnTerminal(Invocation invocation) {

@@ -1,7 +1,9 @@
 package dev.muster.cli.swarm;
 
+import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.UpdateClusterRequest;
+import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -92,11 +94,13 @@ final class SwarmUpdate {
             // An older daemon would accept the settings and ignore them, but it refuses this call.
             RouteCommands.fetch(invocation, List.of());
         }
-        var request = UpdateClusterRequest.newBuilder()
-                .setVersion(cluster.getMeta().getVersion())
-                .setSpec(spec)
-                .build();
-        invocation.call(ControlCalls.updateCluster(), request);
+        send(invocation, cluster, UpdateClusterRequest.newBuilder().setSpec(spec));
         return spec.getAutolock() && !cluster.getSpec().getAutolock();
+    }
+
+    /** The managers refuse the change if the cluster has changed since it was read. */
+    static UpdateClusterResponse send(Invocation invocation, Cluster read, UpdateClusterRequest.Builder change) {
+        change.setVersion(read.getMeta().getVersion());
+        return invocation.call(ControlCalls.updateCluster(), change.build());
     }
 }

@@ -1,12 +1,12 @@
 package dev.muster.cli.task;
 
-import com.google.protobuf.Timestamp;
 import dev.muster.api.Filter;
 import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.Timestamps;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.ReleaseText;
@@ -22,6 +22,7 @@ import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,14 +86,9 @@ public final class TaskTable {
 
     private List<Task> sorted(List<Task> tasks) {
         List<Task> newestFirst = new ArrayList<>(tasks);
-        newestFirst.sort((one, other) ->
-                compare(other.getMeta().getCreatedAt(), one.getMeta().getCreatedAt()));
+        newestFirst.sort(Comparator.comparing(
+                task -> Timestamps.instant(task.getMeta().getCreatedAt()), Comparator.reverseOrder()));
         return NaturalOrder.sort(newestFirst, this::name);
-    }
-
-    private static int compare(Timestamp one, Timestamp other) {
-        int seconds = Long.compare(one.getSeconds(), other.getSeconds());
-        return seconds != 0 ? seconds : Integer.compare(one.getNanos(), other.getNanos());
     }
 
     private List<Row> rows(List<Task> tasks, Map<String, ServiceRevision> revisions, String format) {

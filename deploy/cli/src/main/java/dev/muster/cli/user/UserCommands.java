@@ -12,7 +12,6 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
@@ -35,7 +34,7 @@ public final class UserCommands {
                         "add",
                         "[OPTIONS] USER",
                         "Add a user; reads the password from a prompt or standard input",
-                        UserCommands::addFlags,
+                        UserCommands::roleFlag,
                         UserCommands::add),
                 Command.of(
                         "factor",
@@ -74,7 +73,7 @@ public final class UserCommands {
                         UserCommands::token));
     }
 
-    private static Flags addFlags() {
+    public static Flags roleFlag() {
         return new Flags()
                 .text(
                         "role",
@@ -87,7 +86,7 @@ public final class UserCommands {
 
     private static void add(Invocation invocation) {
         var request = CreateUserRequest.newBuilder()
-                .setName(invocation.operands().getFirst())
+                .setName(invocation.first())
                 .setRole(invocation.text("role"))
                 .setPassword(password(invocation))
                 .build();
@@ -106,29 +105,21 @@ public final class UserCommands {
     private static void changePassword(Invocation invocation) {
         update(
                 invocation,
-                UpdateUserRequest.newBuilder()
-                        .setName(invocation.operands().getFirst())
-                        .setPassword(password(invocation)));
+                UpdateUserRequest.newBuilder().setName(invocation.first()).setPassword(password(invocation)));
     }
 
     /** Asks for a password. On a terminal it asks twice, because an unseen typing error would lock the user out. */
     private static String password(Invocation invocation) {
         var console = invocation.console();
-        var password = ask(invocation, "Password (at least 12 characters): ");
+        var password = invocation.askSecret("password", "Password (at least 12 characters): ");
         if (password.isEmpty()) {
             throw new CommandFailure("a password is needed");
         }
-        if (console.terminal().in() && !ask(invocation, "Again: ").equals(password)) {
+        if (console.terminal().in()
+                && !invocation.askSecret("password", "Again: ").equals(password)) {
             throw new CommandFailure("the passwords do not match: nothing was changed");
         }
         return password;
-    }
-
-    private static String ask(Invocation invocation, String question) {
-        return Question.secret(invocation.console(), question)
-                .orElseThrow(() -> new CommandFailure(
-                        "this terminal would show the password: pass it on standard input instead (stty does"
-                                + " not work here)"));
     }
 
     private static void changeRole(Invocation invocation) {

@@ -12,6 +12,7 @@ import dev.muster.cli.command.Subprocess;
 import dev.muster.cli.console.Console.Terminal;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonAddress;
+import dev.muster.host.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class HostTest {
             })
     void theFirewallOptionIsAddedOnceAndKeepsTheOthers(String before, String after) throws IOException {
         Path settings = Files.writeString(directory.resolve("musterd"), before + "\n");
-        String script = "systemctl() { echo \"$@\"; }\n" + Host.script("open-firewall.sh");
+        String script = "systemctl() { echo \"$@\"; }\n" + ResourceText.of(Host.class, "open-firewall.sh");
 
         for (int run = 0; run < 2; run++) {
             var line = List.of("sh", "-c", script, "muster", settings.toString());
