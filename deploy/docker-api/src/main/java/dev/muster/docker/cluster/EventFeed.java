@@ -64,7 +64,7 @@ public final class EventFeed implements AutoCloseable {
 
     private ClusterStates.Subscription updates = noStates.subscribe();
     private ClusterStates followed = noStates;
-    private boolean closed;
+    private volatile boolean closed;
 
     /**
      * @param states the states of this node's manager; empty while it is not a manager, which leaves only the events of
@@ -83,7 +83,7 @@ public final class EventFeed implements AutoCloseable {
         try {
             while (follow(source())) {
                 var current = updates;
-                while (source().equals(followed) && !closed()) {
+                while (source().equals(followed) && !closed) {
                     var update = current.await(POLL_INTERVAL);
                     if (update.isPresent()) {
                         var change = update.get();
@@ -98,15 +98,6 @@ public final class EventFeed implements AutoCloseable {
 
     private ClusterStates source() {
         return states.get().orElse(noStates);
-    }
-
-    private boolean closed() {
-        lock.lock();
-        try {
-            return closed;
-        } finally {
-            lock.unlock();
-        }
     }
 
     /** False once the feed is closed. */

@@ -114,7 +114,7 @@ final class Json {
 
     /** An enum value as the API writes it: without our prefix, in lower case, with dashes. */
     static String word(Enum<?> value, String prefix) {
-        return LetterCase.lower(value.name().substring(prefix.length())).replace('_', '-');
+        return LetterCase.word(value, prefix).replace('_', '-');
     }
 
     /** RFC 3339; the API's zero time when nothing is set. */

@@ -53,18 +53,17 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
 
     /** Adds a route that makes a change and responds with a body. */
     void post(String pattern, Rule rule, int status, BiFunction<Calls, DockerRequest, Json> change) {
-        router.add(
-                "POST",
-                pattern,
-                rule,
-                request -> request.respond(status, changed(request, change).node()));
+        router.add("POST", pattern, rule, request -> {
+            Json body = inSwarmsWords(() -> change.apply(calls(request), request));
+            request.respond(status, body.node());
+        });
     }
 
     /** Adds a route that makes a change and responds without a body. */
     void withoutBody(String method, String pattern, Rule rule, int status, BiConsumer<Calls, DockerRequest> change) {
         router.add(method, pattern, rule, request -> {
-            changed(request, (calls, _) -> {
-                change.accept(calls, request);
+            inSwarmsWords(() -> {
+                change.accept(calls(request), request);
                 return status;
             });
             request.exchange().respond(status);
@@ -96,10 +95,6 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
     @FunctionalInterface
     interface Streaming {
         void to(Calls calls, DockerRequest request) throws IOException;
-    }
-
-    private <R> R changed(DockerRequest request, BiFunction<Calls, DockerRequest, R> change) {
-        return inSwarmsWords(() -> change.apply(calls(request), request));
     }
 
     /** Makes a change, and reports a manager's refusal as Docker does. */

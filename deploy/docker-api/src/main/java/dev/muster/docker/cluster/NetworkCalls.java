@@ -6,6 +6,7 @@ import dev.muster.api.Filter;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
 import dev.muster.api.ListNetworksRequest;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
@@ -117,12 +118,7 @@ record NetworkCalls(NodeNetworks here, Supplier<Calls> manager) {
     /** As far as this node can tell: its own networks do not wait for the cluster. */
     private boolean isInCluster(String name) {
         try {
-            return get(name, NetworkDriver.SWARM)
-                    .getNetwork()
-                    .getSpec()
-                    .getAnnotations()
-                    .getName()
-                    .equals(name);
+            return Names.of(get(name, NetworkDriver.SWARM).getNetwork()).equals(name);
         } catch (RpcFailure _) {
             return false;
         }

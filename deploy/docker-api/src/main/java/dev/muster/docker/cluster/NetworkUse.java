@@ -1,14 +1,16 @@
 package dev.muster.docker.cluster;
 
+import static dev.muster.manager.state.index.NetworkUse.bare;
+
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
 import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.network.PortAddresses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +66,7 @@ record NetworkUse(Network network, List<Node> nodes) {
         // Published ports lead into the routing mesh's network, and to no other.
         var ports = network.getSpec().getIngress()
                 ? service.getEndpoint().getPortsList().stream()
-                        .filter(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS)
+                        .filter(PortAddresses::isIngress)
                         .map(NetworkUse::port)
                         .toList()
                 : List.<String>of();
@@ -99,10 +101,5 @@ record NetworkUse(Network network, List<Node> nodes) {
                 .filter(attachment -> attachment.getNetworkId().equals(network.getId()))
                 .map(attachment -> bare(attachment.getAddress()))
                 .findFirst();
-    }
-
-    private static String bare(String addressWithPrefix) {
-        int slash = addressWithPrefix.indexOf('/');
-        return slash < 0 ? addressWithPrefix : addressWithPrefix.substring(0, slash);
     }
 }

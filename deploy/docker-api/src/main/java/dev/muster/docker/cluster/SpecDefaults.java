@@ -1,11 +1,11 @@
 package dev.muster.docker.cluster;
 
-import com.google.protobuf.Duration;
 import dev.muster.api.Durations;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import java.time.Duration;
 
 /** Fills the unset fields of a service's specs with their defaults, for {@code insertDefaults=true} (API 1.51). */
 final class SpecDefaults {
@@ -36,7 +36,7 @@ final class SpecDefaults {
             filled.setParallelism(1);
         }
         if (Durations.duration(config.getMonitor()).isZero()) {
-            filled.setMonitor(seconds(5));
+            filled.setMonitor(Durations.of(Duration.ofSeconds(5)));
         }
         return filled.build();
     }
@@ -46,16 +46,12 @@ final class SpecDefaults {
         TaskSpec.Builder filled =
                 task.toBuilder().setResources(task.getResources()).setPlacement(task.getPlacement());
         if (!task.getContainer().hasStopGracePeriod()) {
-            filled.getContainerBuilder().setStopGracePeriod(seconds(10));
+            filled.getContainerBuilder().setStopGracePeriod(Durations.of(Duration.ofSeconds(10)));
         }
         if (!task.getRestart().hasDelay()) {
-            filled.getRestartBuilder().setDelay(seconds(5));
+            filled.getRestartBuilder().setDelay(Durations.of(Duration.ofSeconds(5)));
         }
 
         return filled.build();
-    }
-
-    private static Duration seconds(int seconds) {
-        return Duration.newBuilder().setSeconds(seconds).build();
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
@@ -12,6 +13,7 @@ import dev.muster.api.network.Subnet;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.state.index.NetworkUse;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import dev.muster.worker.container.Containers;
@@ -30,7 +32,7 @@ public record Attachments(NodeServices node) {
         return container
                 .assigned()
                 .network(attachment.getNetworkId())
-                .map(network -> network.getSpec().getAnnotations().getName())
+                .map(Names::of)
                 .orElse(attachment.getNetworkId());
     }
 
@@ -83,13 +85,13 @@ public record Attachments(NodeServices node) {
             json.put("NetworkID", attachment.getNetworkId())
                     .put("EndpointID", container.runs() ? container.id() : "")
                     .put("Gateway", gateway(network, address))
-                    .put("IPAddress", bare(address))
+                    .put("IPAddress", NetworkUse.bare(address))
                     .put("MacAddress", mac(settings, place))
                     .put("IPPrefixLen", prefixLength(address))
                     .put(
                             "IPv6Gateway",
                             network.getSubnet6().isEmpty() ? gateway(network, address6) : DualStack.gateway(network))
-                    .put("GlobalIPv6Address", bare(address6))
+                    .put("GlobalIPv6Address", NetworkUse.bare(address6))
                     .put("GlobalIPv6PrefixLen", prefixLength(address6));
             var names = json.putArray("DNSNames");
             names.add(container.name()).add(ContainerIds.shortId(container.id()));
@@ -135,10 +137,6 @@ public record Attachments(NodeServices node) {
                 .orElse("");
     }
 
-    private static String bare(String address) {
-        return address.split("/", 2)[0];
-    }
-
     private static int prefixLength(String address) {
         return address.contains("/") ? Integer.parseInt(address.split("/", 2)[1]) : 0;
     }
@@ -146,7 +144,7 @@ public record Attachments(NodeServices node) {
     private static String mac(NetworkAttachmentConfig settings, NetworkAttachment place) {
         return place.getAddress().isEmpty()
                 ? settings.getMacAddress()
-                : Mac.chosen(settings.getMacAddress(), Ipv4.parse(bare(place.getAddress())))
+                : Mac.chosen(settings.getMacAddress(), Ipv4.parse(NetworkUse.bare(place.getAddress())))
                         .toString();
     }
 }

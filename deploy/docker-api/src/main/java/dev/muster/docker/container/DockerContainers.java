@@ -31,45 +31,27 @@ import java.util.random.RandomGenerator;
 
 /**
  * Individual containers for Docker's clients. This node's containers need no manager; those of other nodes are reached
- * through the managers. The audit log records who changes a container or looks into it.
+ * through the managers. The audit log records who changes a container or looks into it. The suppliers are
+ * called for each request.
+ *
+ * @param exec runs a command in a container of this node
+ * @param manager this node's manager; empty while the node is not a manager
+ * @param ownId this node's id in its cluster
+ * @param random unguessable, and safe for any thread
  */
-public final class DockerContainers {
+public record DockerContainers(
+        Containers containers,
+        Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
+        ContainerApi api,
+        Supplier<Optional<Control>> manager,
+        Supplier<String> ownId,
+        RandomGenerator random) {
     private static final System.Logger LOG = System.getLogger(DockerContainers.class.getName());
     private static final int ID_SEGMENT = 2;
     private static final String INSPECT = ContainerApi.CONTAINER + "/json";
 
     /** The header Host of every version of the {@code muster} command. */
     private static final String OWN_COMMAND = "muster";
-
-    private final Containers containers;
-    private final Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec;
-    private final ContainerApi api;
-    private final Supplier<Optional<Control>> manager;
-    private final Supplier<String> ownId;
-    private final RandomGenerator random;
-
-    /**
-     * The suppliers are called for each request.
-     *
-     * @param exec runs a command in a container of this node
-     * @param manager this node's manager; empty while the node is not a manager
-     * @param ownId this node's id in its cluster
-     * @param random unguessable, and safe for any thread
-     */
-    public DockerContainers(
-            Containers containers,
-            Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
-            ContainerApi api,
-            Supplier<Optional<Control>> manager,
-            Supplier<String> ownId,
-            RandomGenerator random) {
-        this.containers = containers;
-        this.exec = exec;
-        this.api = api;
-        this.manager = manager;
-        this.ownId = ownId;
-        this.random = random;
-    }
 
     public void addTo(Router router) {
         var routes = new DockerRouter(router);

@@ -20,7 +20,6 @@ import dev.muster.worker.mount.MountTable;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -126,7 +125,9 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
                         .orElseThrow(() -> new ContainerFailure(
                                 Kind.NOT_FOUND,
                                 "Could not find the directory " + path + " in container " + container.id()));
-                var archive = unpacked(request.exchange().body())) {
+                // Clients may compress what they send.
+                var archive = new BufferedInputStream(
+                        Compression.uncompressed(request.exchange().body()), BUFFER_BYTES)) {
             new TreeWriter(
                             root(),
                             path,
@@ -152,11 +153,6 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
                     reason.contains("Read-only") ? Kind.FORBIDDEN : Kind.INVALID,
                     "cannot write into " + path + " of container " + container.id() + ": " + reason);
         }
-    }
-
-    /** Clients may compress what they send. */
-    private static InputStream unpacked(InputStream body) throws IOException {
-        return new BufferedInputStream(Compression.uncompressed(body), BUFFER_BYTES);
     }
 
     /** Without one, the copies keep the owners that the archive names, as in Docker. */

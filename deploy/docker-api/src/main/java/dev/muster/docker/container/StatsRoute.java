@@ -3,6 +3,7 @@ package dev.muster.docker.container;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
+import dev.muster.host.Sleep;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.ContainerStats;
@@ -13,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Reports a container's resource usage, once or every second. Each response has the current and the previous sample,
@@ -45,7 +44,7 @@ record StatsRoute(Containers containers, HostUsage host) {
         if (!stream) {
             if (!request.isOn("one-shot") && container.runs()) {
                 before = Optional.of(sample(container));
-                pause();
+                Sleep.interruptibly(PAUSE);
             }
             request.respond(json(container, before, sample(container)));
             return;
@@ -60,14 +59,9 @@ record StatsRoute(Containers containers, HostUsage host) {
                     return;
                 }
                 before = Optional.of(now);
-                pause();
+                Sleep.interruptibly(PAUSE);
             }
         }
-    }
-
-    /** Only an interrupt ends the pause early. */
-    private static void pause() throws InterruptedException {
-        var _ = new CountDownLatch(1).await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private ObjectNode json(TaskContainer container, Optional<Sample> before, Sample now) {

@@ -1,5 +1,6 @@
 package dev.muster.docker.form;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -23,8 +24,6 @@ import dev.muster.api.TmpfsOptions;
 import dev.muster.api.Ulimit;
 import dev.muster.api.VolumeOptions;
 import dev.muster.http.HttpFailure;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,22 +78,12 @@ public final class ContainerForms {
             .some("DriverConfig", "driver", SharedForms.DRIVER);
 
     /** {@code key=value} is a list of two strings in JSON, {@code key} a list of one. */
-    private static final Codec<String> TMPFS_OPTION = Codec.of(
-            option -> {
-                ArrayNode words = JSON.arrayNode();
-                for (String word : option.split("=", 2)) {
-                    words.add(word);
-                }
-                return words;
-            },
-            (json, where) -> {
-                if (!json.isArray() || json.isEmpty() || json.size() > 2) {
-                    throw Codec.mismatch(where, "a list of one or two strings", json);
-                }
-                List<String> words = new ArrayList<>();
-                json.forEach(word -> words.add(PlainCodecs.text(word, where)));
-                return String.join("=", words);
-            });
+    private static final Codec<String> TMPFS_OPTION = Codec.of(option -> list(option.split("=", 2)), (json, where) -> {
+        if (!json.isArray() || json.isEmpty() || json.size() > 2) {
+            throw Codec.mismatch(where, "a list of one or two strings", json);
+        }
+        return joined("=", json, where);
+    });
 
     private static final Form<TmpfsOptions> TMPFS = Form.of(TmpfsOptions.getDefaultInstance())
             .some("SizeBytes")
@@ -155,20 +144,12 @@ public final class ContainerForms {
             .always("CgroupPermissions", "permissions");
 
     /** A list of words in JSON. */
-    private static final Codec<String> CAPABILITIES = Codec.of(
-            words -> {
-                ArrayNode list = JSON.arrayNode();
-                Stream.of(words.split(",", -1)).forEach(list::add);
-                return list;
-            },
-            (json, where) -> {
-                if (!json.isArray()) {
-                    throw Codec.mismatch(where, "a list of strings", json);
-                }
-                return json.valueStream()
-                        .map(word -> PlainCodecs.text(word, where))
-                        .collect(Collectors.joining(","));
-            });
+    private static final Codec<String> CAPABILITIES = Codec.of(words -> list(words.split(",", -1)), (json, where) -> {
+        if (!json.isArray()) {
+            throw Codec.mismatch(where, "a list of strings", json);
+        }
+        return joined(",", json, where);
+    });
 
     private static final Form<DeviceRequest> REQUEST_FIELDS = Form.of(DeviceRequest.getDefaultInstance())
             .always("Driver")
@@ -240,4 +221,14 @@ public final class ContainerForms {
             .some("Hooks", "hooks", HOOKS);
 
     private ContainerForms() {}
+
+    private static ArrayNode list(String[] words) {
+        ArrayNode list = JSON.arrayNode();
+        Stream.of(words).forEach(list::add);
+        return list;
+    }
+
+    private static String joined(String separator, JsonNode list, String where) {
+        return list.valueStream().map(word -> PlainCodecs.text(word, where)).collect(Collectors.joining(separator));
+    }
 }

@@ -36,18 +36,17 @@ public final class NetworkForms {
             .some("Gateway")
             .some("AuxiliaryAddresses", "auxiliary");
 
+    private static final Form<Driver> CREATED_DRIVER =
+            Form.of(Driver.getDefaultInstance()).some("Driver", "name").some("Options");
+
     private static final Form<Ipam> CREATED_IPAM = Form.of(Ipam.getDefaultInstance())
-            .inline(
-                    "driver",
-                    Form.of(Driver.getDefaultInstance()).some("Driver", "name").some("Options"))
+            .inline("driver", CREATED_DRIVER)
             .some("Config", "configs", CREATED_CONFIG);
 
     /** The body of a request to create a network. */
     public static final Form<NetworkSpec> CREATED = Form.of(NetworkSpec.getDefaultInstance())
             .inline("annotations", SharedForms.NAMED)
-            .inline(
-                    "driver",
-                    Form.of(Driver.getDefaultInstance()).some("Driver", "name").some("Options"))
+            .inline("driver", CREATED_DRIVER)
             .some("Scope")
             .fixed("EnableIPv4", BooleanNode.TRUE)
             .some("EnableIPv6", "ipv6")

@@ -236,13 +236,14 @@ public record DockerTransfers(UserImages images, HostEvents events, Function<Ima
 
     private void importFiles(DockerRequest request) throws IOException {
         String source = request.query("fromSrc");
+        if (source.isEmpty()) {
+            throw new HttpFailure(400, "fromImage or fromSrc must specify an image");
+        }
         if (!source.equals("-")) {
             throw new HttpFailure(
-                    source.isEmpty() ? 400 : 501,
-                    source.isEmpty()
-                            ? "fromImage or fromSrc must specify an image"
-                            : "the daemon does not download files: download " + source
-                                    + " yourself, as in `curl -L URL | docker import" + " - NAME`");
+                    501,
+                    "the daemon does not download files: download " + source
+                            + " yourself, as in `curl -L URL | docker import - NAME`");
         }
         String repository = request.query("repo");
         ProgressStream.serve(request, messages -> {

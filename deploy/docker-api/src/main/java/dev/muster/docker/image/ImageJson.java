@@ -90,18 +90,11 @@ public final class ImageJson {
     private static ObjectNode config(JsonNode config) {
         ObjectNode json = config instanceof ObjectNode object ? object.deepCopy() : DockerJson.object();
         for (String list : List.of("Env", "Cmd", "Entrypoint")) {
-            if (!json.has(list)) {
-                json.putNull(list);
-            }
+            json.putIfAbsent(list, json.nullNode());
         }
-        for (String text : List.of("User", "WorkingDir")) {
-            if (!json.has(text)) {
-                json.put(text, "");
-            }
-        }
-        if (!json.has("Labels")) {
-            json.putNull("Labels");
-        }
+        json.putIfAbsent("User", json.textNode(""));
+        json.putIfAbsent("WorkingDir", json.textNode(""));
+        json.putIfAbsent("Labels", json.nullNode());
         return json;
     }
 

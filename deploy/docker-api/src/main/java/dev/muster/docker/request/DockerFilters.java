@@ -3,7 +3,6 @@ package dev.muster.docker.request;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.api.Filter;
-import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +13,7 @@ final class DockerFilters {
     private DockerFilters() {}
 
     /** @throws HttpFailure 400 when it is not such an object */
-    static List<Filter> of(Exchange exchange) {
-        String text = exchange.query("filters").orElse("");
+    static List<Filter> of(String text) {
         if (text.isEmpty()) {
             return List.of();
         }

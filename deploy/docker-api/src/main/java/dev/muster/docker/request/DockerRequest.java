@@ -64,7 +64,7 @@ public record DockerRequest(Exchange exchange) {
     }
 
     public List<Filter> filters() {
-        return DockerFilters.of(exchange);
+        return DockerFilters.of(query("filters"));
     }
 
     /** The version of the object that the client has read. Every update requires it. */

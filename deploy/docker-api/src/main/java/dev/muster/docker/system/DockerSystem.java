@@ -182,6 +182,6 @@ public record DockerSystem(
     }
 
     private static String state(LocalNodeState state) {
-        return LetterCase.lower(state.name().substring("LOCAL_".length()));
+        return LetterCase.word(state, "LOCAL_");
     }
 }

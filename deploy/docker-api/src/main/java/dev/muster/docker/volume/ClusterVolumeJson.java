@@ -36,9 +36,8 @@ final class ClusterVolumeJson {
                         "sharing", mode.path("Sharing").asText(""), ClusterVolumeSpec.Sharing.values()))
                 .setAvailability(availability(json))
                 .setFsType(mode.path("MountVolume").path("FsType").asText(""))
-                .setRequiredBytes(
-                        json.path("CapacityRange").path("RequiredBytes").asLong())
-                .setLimitBytes(json.path("CapacityRange").path("LimitBytes").asLong());
+                .setRequiredBytes(json.at("/CapacityRange/RequiredBytes").asLong())
+                .setLimitBytes(json.at("/CapacityRange/LimitBytes").asLong());
         mode.path("MountVolume").path("MountFlags").forEach(flag -> spec.addMountFlags(flag.asText()));
         places.path("Requisite")
                 .forEach(one -> spec.addRequisiteBuilder().putAllSegments(DockerVolumes.texts(one, "Segments")));
