@@ -95,14 +95,6 @@ final class ClusterBackups {
                         + (from.getCredentials().isEmpty() ? "" : " --credentials target_keys"));
     }
 
-    /** Running out of memory would end the daemon, and the user would get no error message. */
-    private static void requireMemory(Path file) {
-        StateBounds.refusal(file.toFile().length(), Runtime.getRuntime().maxMemory())
-                .ifPresent(why -> {
-                    throw ControlFailure.unavailable(why);
-                });
-    }
-
     private static final class ChunkStream extends OutputStream {
         private final Responses<BackupResponse> responses;
 
@@ -132,7 +124,11 @@ final class ClusterBackups {
         if (!Files.isRegularFile(file)) {
             throw new ControlFailure(RpcCode.NOT_FOUND, "there is no backup " + file + " on the daemon's host");
         }
-        requireMemory(file);
+        // Running out of memory would end the daemon, and the user would get no error message.
+        StateBounds.refusal(file.toFile().length(), Runtime.getRuntime().maxMemory())
+                .ifPresent(why -> {
+                    throw ControlFailure.unavailable(why);
+                });
         Optional<UnlockKey> key = request.getUnlockKey().isEmpty()
                 ? Optional.empty()
                 : Optional.of(UnlockKey.parse(request.getUnlockKey().strip())

@@ -13,17 +13,7 @@ import java.util.Optional;
  * The dashboard's certificate: the operator's if there is one, otherwise the cluster's. Clients that ask for the
  * name of {@code --dashboard-name} get that name's. One thread updates it, any thread may read.
  */
-final class DashboardCertificate {
-    private final Optional<CertificateFiles> given;
-    private final ListenerCertificate signed;
-    private final NamedCertificate named;
-
-    DashboardCertificate(Optional<CertificateFiles> given, ListenerCertificate signed, NamedCertificate named) {
-        this.given = given;
-        this.signed = signed;
-        this.named = named;
-    }
-
+record DashboardCertificate(Optional<CertificateFiles> given, ListenerCertificate signed, NamedCertificate named) {
     /** Reloads the files and applies the cluster's current settings. */
     void follow(Cluster cluster) {
         given.ifPresent(CertificateFiles::follow);

@@ -40,6 +40,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The dashboard's port, served by one manager. One thread opens and updates it, any thread may read. */
@@ -216,9 +217,7 @@ final class DashboardListener implements AutoCloseable {
         var warnings = new ArrayList<>(List.of(problem(), named.problem()));
         named.served().ifPresent(served -> {
             String name = served.route().getHost();
-            List<String> found = addresses(name);
-            if (state().nodes().size() > 1
-                    && (found.isEmpty() || !ownAddresses().toList().containsAll(found))) {
+            if (state().nodes().size() > 1 && !resolvesOnlyHere(name)) {
                 warnings.add("only this manager knows the link's code. If " + name
                         + " resolves to another node, start the link with " + link.getUrl());
             }
@@ -237,25 +236,19 @@ final class DashboardListener implements AutoCloseable {
     /** The dashboard's URL. It uses the name in the operator's certificate if that name resolves only to this host. */
     private String url() {
         HostPort address = publicAddress();
-        List<String> own = ownAddresses().toList();
-        String name = certificate
-                .hostName()
-                .filter(known -> {
-                    List<String> found = addresses(known);
-                    return !found.isEmpty() && own.containsAll(found);
-                })
-                .orElse(address.host());
+        String name = certificate.hostName().filter(this::resolvesOnlyHere).orElse(address.host());
         return "https://" + new HostPort(name, address.port());
     }
 
-    private static List<String> addresses(String name) {
+    private boolean resolvesOnlyHere(String name) {
         try {
-            return Arrays.stream(InetAddress.getAllByName(name))
+            List<String> found = Arrays.stream(InetAddress.getAllByName(name))
                     .filter(Inet4Address.class::isInstance)
                     .map(InetAddress::getHostAddress)
                     .toList();
+            return !found.isEmpty() && ownAddresses().toList().containsAll(found);
         } catch (UnknownHostException e) {
-            return List.of();
+            return false;
         }
     }
 
@@ -270,8 +263,7 @@ final class DashboardListener implements AutoCloseable {
     String problem() {
         return Stream.of(settings.certificate().map(CertificateFiles::problem).orElse(""), unproven)
                 .filter(one -> !one.isEmpty())
-                .reduce((one, other) -> one + "\n" + other)
-                .orElse("");
+                .collect(Collectors.joining("\n"));
     }
 
     ManagerNode manager() {

@@ -16,7 +16,6 @@ import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.node.host.DiskWarnings;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostFacts;
-import dev.muster.node.host.HostPort;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
 import dev.muster.node.member.Memberships;
@@ -51,8 +50,7 @@ final class LocalStatus {
                 answer.addWarnings(address);
             }
             answer.setNodeId(current.identity().nodeId())
-                    .setNodeAddress(HostPort.parse(current.membership().advertiseAddress(), 2377)
-                            .host())
+                    .setNodeAddress(Memberships.advertisedHost(current.membership()))
                     .setControlAvailable(current.manager().isPresent())
                     .addAllRemoteManagers(current.managers());
             current.manager().map(ManagerNode::states).ifPresent(states -> addCluster(answer, states.current()));

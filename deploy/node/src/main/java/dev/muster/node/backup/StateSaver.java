@@ -34,21 +34,19 @@ public final class StateSaver implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("state-saver").unstarted(this::run);
     private volatile boolean closed;
 
-    private StateSaver(ManagerNode manager, StateSaves saves) {
+    private StateSaver(Host host, ManagerNode manager, String nodeId) {
         this.manager = manager;
-        this.saves = saves;
+        this.saves = new StateSaves(
+                manager.saved(),
+                manager.control().stateRecords(),
+                new ResticRepositories(host.options().dataDir, nodeId)::send,
+                nodeId,
+                host.facts().hostname(),
+                host.sources().clock());
     }
 
     public static StateSaver start(Host host, ManagerNode manager, String nodeId) {
-        var saver = new StateSaver(
-                manager,
-                new StateSaves(
-                        manager.saved(),
-                        manager.control().stateRecords(),
-                        new ResticRepositories(host.options().dataDir, nodeId)::send,
-                        nodeId,
-                        host.facts().hostname(),
-                        host.sources().clock()));
+        var saver = new StateSaver(host, manager, nodeId);
         saver.thread.start();
         manager.sendStateWith(saver::send);
         return saver;

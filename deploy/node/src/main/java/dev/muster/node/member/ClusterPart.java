@@ -182,7 +182,7 @@ public final class ClusterPart implements AutoCloseable {
         Membership before = files.memberships()
                 .load()
                 .orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.NOTHING_TO_FORCE));
-        Membership membership = Memberships.recovered(host, before, request);
+        Membership membership = Memberships.recovered(host.options(), Memberships.addresses(host), before, request);
         Member stopping = member;
         Optional<ManagerKeys> keys =
                 Optional.ofNullable(stopping).flatMap(Member::keys).or(() -> opened);

@@ -69,6 +69,8 @@ final class ManagerContacts {
     }
 
     private Stream<String> own() {
-        return manager.running() ? Stream.of(Memberships.ownEndpoint(host, membership)) : Stream.of();
+        return manager.running()
+                ? Stream.of(Memberships.ownEndpoint(Memberships.addresses(host), membership))
+                : Stream.of();
     }
 }

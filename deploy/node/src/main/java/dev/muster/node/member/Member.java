@@ -70,9 +70,7 @@ public final class Member implements AutoCloseable {
         this.tls = tls;
         this.manager = manager;
         this.clone = manager.cloneCheck();
-        ManagerContacts contacts =
-                new ManagerContacts(host, tls.identity().nodeId(), membership, manager, files.memberships());
-        this.contacts = contacts;
+        this.contacts = new ManagerContacts(host, tls.identity().nodeId(), membership, manager, files.memberships());
         this.announcer = new AddressAnnouncer(tls, manager, contacts);
         this.renewer = new CertificateRenewer(
                 tls,

@@ -11,7 +11,7 @@ import dev.muster.pki.ManagerAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +31,7 @@ public final class Memberships {
     static Membership of(
             DaemonOptions options, HostAddresses addresses, String listen, String advertise, String dataPath) {
         HostPort listening = listening(addresses, listen.isEmpty() ? options.listenAddress : listen);
-        String wanted = advertise.isEmpty()
-                ? Optional.ofNullable(options.advertiseAddress).orElse("")
-                : advertise;
+        String wanted = advertise.isEmpty() ? Objects.requireNonNullElse(options.advertiseAddress, "") : advertise;
         HostPort advertised = HostPort.parse(wanted, listening.port());
         String ip = addresses.resolve(advertised.host(), "--advertise-addr");
         String data = dataPath.isEmpty() ? "" : addresses.resolveOwn(dataPath, "--data-path-addr");
@@ -63,10 +61,6 @@ public final class Memberships {
     }
 
     /** Keeps the earlier addresses unless new ones are given, and forgets all other managers. */
-    static Membership recovered(Host host, Membership before, InitRequest request) {
-        return recovered(host.options(), addresses(host), before, request);
-    }
-
     static Membership recovered(
             DaemonOptions options, HostAddresses addresses, Membership before, InitRequest request) {
         String listen = request.getListenAddress().isEmpty() ? kept(addresses, before) : request.getListenAddress();
@@ -156,7 +150,7 @@ public final class Memberships {
                 || (!data.equals(advertised) && addresses.has(data));
     }
 
-    static String advertisedHost(Membership membership) {
+    public static String advertisedHost(Membership membership) {
         return HostPort.parse(membership.advertiseAddress(), ManagerAddress.DEFAULT_PORT)
                 .host();
     }
@@ -180,10 +174,6 @@ public final class Memberships {
     }
 
     /** HOST:PORT at which this host reaches its own manager half: the address that other nodes use, or a local one. */
-    static String ownEndpoint(Host host, Membership membership) {
-        return ownEndpoint(addresses(host), membership);
-    }
-
     static String ownEndpoint(HostAddresses addresses, Membership membership) {
         if (addresses.has(advertisedHost(membership))) {
             return membership.advertiseAddress();

@@ -28,18 +28,18 @@ final class ProcessMetrics {
             var stat = Files.readString(SELF.resolve("stat"));
             var status = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
             to.counter("process_cpu_seconds_total", "Total user and system CPU time spent in seconds.")
-                    .add((number(status[USER]) + number(status[SYSTEM])) / TICKS_PER_SECOND);
+                    .add((Double.parseDouble(status[USER]) + Double.parseDouble(status[SYSTEM])) / TICKS_PER_SECOND);
             to.gauge("process_start_time_seconds", "Start time of the process since unix epoch in seconds.")
-                    .add(value(Path.of("/proc/stat"), "btime ") + number(status[START]) / TICKS_PER_SECOND);
+                    .add(value(Path.of("/proc/stat"), "btime ") + Double.parseDouble(status[START]) / TICKS_PER_SECOND);
             to.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.")
-                    .add(number(status[VIRTUAL]));
+                    .add(Double.parseDouble(status[VIRTUAL]));
             to.gauge("process_resident_memory_bytes", "Resident memory size in bytes.")
                     .add(value(SELF.resolve("status"), "VmRSS:") * 1024);
             to.gauge("process_open_fds", "Number of open file descriptors.").add(files.count());
             to.gauge("process_max_fds", "Maximum number of open file descriptors.")
                     .add(value(SELF.resolve("limits"), "Max open files "));
             to.gauge("jvm_threads_current", "Current thread count of a JVM, without virtual threads")
-                    .add(number(status[THREADS]));
+                    .add(Double.parseDouble(status[THREADS]));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the kernel's statistics for this process", e);
         }
@@ -50,10 +50,6 @@ final class ProcessMetrics {
                 .add(java.totalMemory(), "heap");
         to.gauge("jvm_memory_max_bytes", "Max bytes of a given JVM memory area.", "area")
                 .add(java.maxMemory(), "heap");
-    }
-
-    private static double number(String text) {
-        return Double.parseDouble(text);
     }
 
     /** The first number on the line that begins with these words. */

@@ -18,16 +18,16 @@ record TokenAccess(Path file) implements Access {
 
     /** @param file the token file; empty allows everybody */
     static Access of(Optional<Path> file) {
-        return file.<Access>map(path -> {
-                    var access = new TokenAccess(path);
-                    try {
-                        access.token();
-                    } catch (IOException e) {
-                        throw new IllegalArgumentException("--metrics-token-file " + path + ": " + e.getMessage(), e);
-                    }
-                    return access;
-                })
-                .orElse(Access.ROOT);
+        if (file.isEmpty()) {
+            return Access.ROOT;
+        }
+        var access = new TokenAccess(file.get());
+        try {
+            access.token();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("--metrics-token-file " + file.get() + ": " + e.getMessage(), e);
+        }
+        return access;
     }
 
     private byte[] token() throws IOException {
