@@ -24,7 +24,9 @@ final class MigrationHealth {
 
     static List<HealthProblem> all(ClusterState state, Instant now) {
         return Stream.concat(
-                        Migrations.all(state).stream().flatMap(group -> of(state, group, now).stream()),
+                        Migrations.all(state).stream()
+                                .flatMap(group -> of(state, group, now).stream())
+                                .map(HealthProblem.Builder::build),
                         UnseenLosses.leftByMigration(state).stream().map(loss -> left(state, loss)))
                 .toList();
     }
@@ -45,7 +47,7 @@ final class MigrationHealth {
                 .build();
     }
 
-    private static Optional<HealthProblem> of(ClusterState state, Migration group, Instant now) {
+    private static Optional<HealthProblem.Builder> of(ClusterState state, Migration group, Instant now) {
         boolean down = Migrations.isPaused(group);
         if (!group.getSecondWriter()
                 && !group.getUnwatched().isEmpty()
@@ -60,21 +62,21 @@ final class MigrationHealth {
                 && group.getStep() != Step.QUEUED
                 && now.isAfter(Timestamps.instant(group.getSince()).plus(PATIENCE))) {
 
-            return problem(
+            return Optional.of(problem(
                     group,
                     down ? Mark.BAD : Mark.WARN,
                     down ? "is waiting, and its services are paused" : "is waiting",
                     group.getWaiting(),
                     Migrations.waitsForLostNode(state, group)
                             ? "Start that node. If it is gone for good, remove it with muster node rm: the group then returns without its data."
-                            : "Follow it with: muster migrate status");
+                            : "Follow it with: muster migrate status"));
         }
         if (group.getFailure().isEmpty()) {
             return Optional.empty();
         }
         // The other lines come from a task's log, which does not belong in a notification.
         String reason = group.getFailure().lines().findFirst().orElseThrow();
-        return problem(
+        return Optional.of(problem(
                 group,
                 down ? Mark.BAD : Mark.WARN,
                 down ? "has failed, and its services are paused" : "has failed",
@@ -85,21 +87,18 @@ final class MigrationHealth {
                         "Repeat muster migrate run, or leave the group in the swarm with: muster migrate back "
                                 + group.getId();
                     default -> "Follow it with: muster migrate status";
-                });
+                }));
     }
 
-    private static HealthProblem unwatched(Migration group) {
+    private static HealthProblem.Builder unwatched(Migration group) {
         var fix =
                 "Make sure that Docker and Muster run on a manager of the swarm. If the swarm is gone for good: muster"
                         + " migrate finish --force";
         return problem(group, Mark.WARN, "cannot watch Docker for a second writer", group.getUnwatched(), fix)
-                .orElseThrow()
-                .toBuilder()
-                .setSince(group.getUnwatchedSince())
-                .build();
+                .setSince(group.getUnwatchedSince());
     }
 
-    private static HealthProblem ranAgain(Migration group) {
+    private static HealthProblem.Builder ranAgain(Migration group) {
         var problem = group.getSecondWriter()
                 ? problem(
                         group,
@@ -114,13 +113,11 @@ final class MigrationHealth {
                         "has services that run in Docker Swarm again",
                         group.getWarning(),
                         "Scale them to 0 in Docker, and deploy only with Muster.");
-        return problem.orElseThrow().toBuilder()
-                .setSince(group.hasWarnedAt() ? group.getWarnedAt() : group.getSince())
-                .build();
+        return problem.setSince(group.hasWarnedAt() ? group.getWarnedAt() : group.getSince());
     }
 
-    private static Optional<HealthProblem> problem(Migration group, Mark mark, String text, String why, String fix) {
-        return Optional.of(Problems.of(
+    private static HealthProblem.Builder problem(Migration group, Mark mark, String text, String why, String fix) {
+        return Problems.of(
                         Topic.MIGRATION,
                         group.getId(),
                         mark,
@@ -130,7 +127,6 @@ final class MigrationHealth {
                                 : "The migration of " + group.getId(),
                         text)
                 .setWhy(why.isEmpty() || why.endsWith(".") ? why : why + ".")
-                .setFix(fix)
-                .build());
+                .setFix(fix);
     }
 }

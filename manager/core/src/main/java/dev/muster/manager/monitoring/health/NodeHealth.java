@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What is wrong with nodes, their disks, and the managers' majority. Pure. */
 public final class NodeHealth {
@@ -118,8 +119,7 @@ public final class NodeHealth {
 
     /** What the node cannot apply, as sentences. */
     public static String reported(Node node) {
-        return String.join(
-                " ", NodeProblems.of(node).stream().map(Words::sentence).toList());
+        return NodeProblems.of(node).stream().map(Words::sentence).collect(Collectors.joining(" "));
     }
 
     private static HealthProblem.Builder warning(Node node, String name, String text) {

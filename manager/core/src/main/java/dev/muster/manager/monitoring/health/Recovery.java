@@ -60,15 +60,9 @@ public final class Recovery {
         var volume = Optional.ofNullable(state.volumes().get(id)).filter(VolumeRecords::hasHome);
         var target = state.cluster().orElse(Cluster.getDefaultInstance()).getBackupTarget();
         return switch (topic) {
-            case NODE ->
-                state.node(id)
-                        .map(_ -> report.getWarning() ? "no longer has a problem" : "is ready again")
-                        .or(() -> REMOVED);
-            case CLONE -> state.node(id).map(_ -> "no longer has a clone").or(() -> REMOVED);
-            case CLOCK ->
-                state.node(id)
-                        .map(_ -> "agrees with the managers about the time again")
-                        .or(() -> REMOVED);
+            case NODE -> ifExists(state.node(id), report.getWarning() ? "no longer has a problem" : "is ready again");
+            case CLONE -> ifExists(state.node(id), "no longer has a clone");
+            case CLOCK -> ifExists(state.node(id), "agrees with the managers about the time again");
             case CERTIFICATE -> CertificateHealth.recovery(state, id);
             case DISK ->
                 HostHealth.recovery(
@@ -76,13 +70,12 @@ public final class Recovery {
             case FIREWALL -> HostHealth.recovery(state, id, "is no longer blocked by its firewall");
             case PROGRAM -> HostHealth.recovery(state, id, "no longer lacks a program that it needs");
             case LIMITS -> HostHealth.recovery(state, id, "no longer runs tasks without their limits");
-            case SUBNET ->
-                state.networks().containsKey(id) ? Optional.of("no longer overlaps a host's network") : REMOVED;
+            case SUBNET -> ifExists(state.network(id), "no longer overlaps a host's network");
             case MANAGERS ->
                 Optional.of(
                         state.managers().size() < 3
                                 ? "continues with fewer managers"
-                                : "can tolerate a manager" + " failure again");
+                                : "can tolerate a manager failure again");
             case SERVICE -> health.service(id).map(Recovery::service).orElse(REMOVED);
             case SPREAD ->
                 state.service(id)
@@ -99,10 +92,7 @@ public final class Recovery {
                                 .map(one -> one.getDismissed()
                                         ? "has had its rollback dismissed"
                                         : "has succeeded with deploy " + one.getNumber());
-            case UPDATE ->
-                state.service(id)
-                        .map(_ -> "has no open problem with a rollback")
-                        .or(() -> REMOVED);
+            case UPDATE -> ifExists(state.service(id), "has no open problem with a rollback");
             case VOLUME -> volume.isEmpty() ? Optional.of("was deleted or given up") : data(state, volume.get());
             case BACKUP -> volume.flatMap(Recovery::backup);
             case STANDBY -> Optional.of("has a recent standby copy again");
@@ -125,6 +115,10 @@ public final class Recovery {
                                 : "has no known problem, apart from the nodes that are not connected");
             case NOTIFICATIONS, UNRECOGNIZED -> Optional.of("works again");
         };
+    }
+
+    private static Optional<String> ifExists(Optional<?> object, String text) {
+        return object.isPresent() ? Optional.of(text) : REMOVED;
     }
 
     private static Optional<String> service(ServiceHealth service) {

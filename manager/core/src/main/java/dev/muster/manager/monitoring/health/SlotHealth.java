@@ -1,5 +1,6 @@
 package dev.muster.manager.monitoring.health;
 
+import dev.muster.api.Durations;
 import dev.muster.api.Reason;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -154,7 +155,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         var restarts = task.getRestarts();
         Duration usual = Duration.between(Timestamps.instant(restarts.getSince()), TaskTimes.created(task))
                 .dividedBy(restarts.getInARow() - 1);
-        Duration needed = usual.compareTo(RestartRule.STABLE_AFTER) < 0 ? usual : RestartRule.STABLE_AFTER;
+        Duration needed = Durations.min(usual, RestartRule.STABLE_AFTER);
         return RestartRule.ended(task).plus(needed).plus(MARGIN);
     }
 

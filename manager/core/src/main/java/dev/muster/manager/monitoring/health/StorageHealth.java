@@ -168,16 +168,14 @@ public final class StorageHealth {
                     .setFix(fix)
                     .build());
         }
-        return Optional.of(volume)
-                .filter(Volume::hasBackupFailure)
-                .map(_ -> problem(
-                                Topic.BACKUP,
-                                volume,
-                                StorageFailures.since(volume.getBackupFailure()),
-                                "could not be backed up")
-                        .setWhy(failure + " It is retried every 5 minutes.")
-                        .setFix(fix)
-                        .build());
+        if (!volume.hasBackupFailure()) {
+            return Optional.empty();
+        }
+        var since = StorageFailures.since(volume.getBackupFailure());
+        return Optional.of(problem(Topic.BACKUP, volume, since, "could not be backed up")
+                .setWhy(failure + " It is retried every 5 minutes.")
+                .setFix(fix)
+                .build());
     }
 
     static Optional<HealthProblem> standby(Volume volume, Instant now) {

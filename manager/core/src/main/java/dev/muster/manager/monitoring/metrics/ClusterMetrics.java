@@ -27,8 +27,7 @@ public final class ClusterMetrics {
     public static void add(ClusterState state, Families to) {
         var nodes = to.gauge("muster_nodes", "Nodes", "role", "availability", "state");
         state.nodes().values().forEach(node -> nodes.add(1, role(node), availability(node), state(node)));
-        addSilence(state, to);
-        addProblems(state, to);
+        addTroubledNodes(state, to);
         addTasks(state, to);
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         if (cluster.getSpec().hasNotifySecret()) {
@@ -47,23 +46,19 @@ public final class ClusterMetrics {
                 .add(Math.max(0, state.services().size() - OwnLabels.MAX) + networks.dropped());
     }
 
-    private static void addSilence(ClusterState state, Families to) {
-        var silent = to.gauge(
-                "muster_node_silent_hosts", "Hosts that do not respond to the probes of this" + " node", "node");
-        for (var node : state.nodes().values()) {
-            int count = node.getDescription().getNetwork().getSilentHostsCount();
-            if (count > 0 && node.getStatus().getState() == NodeState.NODE_READY) {
-                silent.add(count, node.getDescription().getHostname());
-            }
-        }
-    }
-
-    private static void addProblems(ClusterState state, Families to) {
+    private static void addTroubledNodes(ClusterState state, Families to) {
+        var silent =
+                to.gauge("muster_node_silent_hosts", "Hosts that do not respond to the probes of this node", "node");
         var problems = to.gauge("muster_node_problems", "Settings that a node received and cannot apply", "node");
         for (var node : state.nodes().values()) {
-            int count = NodeProblems.of(node).size();
-            if (count > 0) {
-                problems.add(count, node.getDescription().getHostname());
+            var name = node.getDescription().getHostname();
+            int silentHosts = node.getDescription().getNetwork().getSilentHostsCount();
+            if (silentHosts > 0 && node.getStatus().getState() == NodeState.NODE_READY) {
+                silent.add(silentHosts, name);
+            }
+            int problemCount = NodeProblems.of(node).size();
+            if (problemCount > 0) {
+                problems.add(problemCount, name);
             }
         }
     }

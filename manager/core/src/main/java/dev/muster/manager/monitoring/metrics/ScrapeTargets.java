@@ -16,7 +16,6 @@ import dev.muster.manager.state.query.StackDeploys;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -42,21 +41,14 @@ public final class ScrapeTargets {
             }
         }
         for (var service : state.services().values()) {
-            var port = port(service);
-            if (port.isPresent()) {
-                addTasks(state, service, port.getAsInt(), json);
+            var label = service.getSpec().getAnnotations().getLabelsOrDefault(PORT, "");
+            int port = !label.isEmpty() && label.matches("\\d{1,5}") ? Integer.parseInt(label) : 0;
+            // Without a valid port, a service has no targets.
+            if (port > 0 && port < 65536 && !service.getPendingDelete()) {
+                addTasks(state, service, port, json);
             }
         }
         json.writeEndArray();
-    }
-
-    /** Empty if the service has no such label, or the label is not a valid port: then it has no targets. */
-    private static OptionalInt port(Service service) {
-        var port = service.getSpec().getAnnotations().getLabelsOrDefault(PORT, "");
-        int number = !port.isEmpty() && port.matches("\\d{1,5}") ? Integer.parseInt(port) : 0;
-        return number > 0 && number < 65536 && !service.getPendingDelete()
-                ? OptionalInt.of(number)
-                : OptionalInt.empty();
     }
 
     private static void addTasks(ClusterState state, Service service, int port, JsonGenerator json) throws IOException {

@@ -47,7 +47,7 @@ record Issuers(CertificateStore store, SecureRandom random) {
 
     private CertificateAuthority root(Instant now) {
         var state = store.states().current();
-        var stored = state.issuers().getOrDefault(HostCertificates.INTERNAL, CertificateIssuer.getDefaultInstance());
+        var stored = HostCertificates.issuer(state, HostCertificates.INTERNAL);
         if (!stored.getRootPem().isEmpty()) {
             var root = read(stored);
             if (root.certificate().getNotAfter().toInstant().isAfter(now.plus(INTERNAL_LIFETIME))) {

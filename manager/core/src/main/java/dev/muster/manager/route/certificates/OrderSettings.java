@@ -21,12 +21,11 @@ record OrderSettings(AcmeSettings acme, Optional<Secret> dnsSecret, Optional<Sec
             "([*][.])?[^.]+|.*[.](internal|local|localhost|localdomain|test|example|invalid|arpa|alt|lan|home|corp)");
 
     static OrderSettings of(ClusterState state) {
-        var routes = RouteNodes.settings(state);
-        var secret = state.secretNamed(routes.getAcme().getDnsSecret());
+        var acme = RouteNodes.settings(state).getAcme();
         return new OrderSettings(
-                routes.getAcme(),
-                secret,
-                state.secretNamed(routes.getAcme().getEabSecret()),
+                acme,
+                state.secretNamed(acme.getDnsSecret()),
+                state.secretNamed(acme.getEabSecret()),
                 HostCertificates.settingsDigest(state));
     }
 
