@@ -8,11 +8,8 @@ import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.address.AddressCandidates;
 import dev.muster.manager.control.request.ControlFailure;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Asks nodes whether they could hold a floating address that is about to be created. Any thread. */
 public record AddressChecks(NodeChannel channel) {
@@ -21,19 +18,10 @@ public record AddressChecks(NodeChannel channel) {
 
     /** Asks them at the same time. The answer of a node that cannot be asked says why. */
     public Map<Node, AddressCheck> ask(FloatingAddress address, List<Node> nodes) {
-        var asked = new LinkedHashMap<Node, Future<AddressCheck>>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            nodes.forEach(node -> asked.put(node, threads.submit(() -> ask(address, node))));
-        }
-        var answers = new LinkedHashMap<Node, AddressCheck>();
-        asked.forEach((node, answer) -> answers.put(
-                node,
-                answer.state() == Future.State.SUCCESS
-                        ? answer.resultNow()
-                        : AddressCheck.newBuilder()
-                                .setProblem(String.valueOf(answer.exceptionNow().getMessage()))
-                                .build()));
-        return answers;
+        return NodeAnswer.ofAll(
+                nodes,
+                node -> () -> ask(address, node),
+                problem -> AddressCheck.newBuilder().setProblem(problem).build());
     }
 
     private AddressCheck ask(FloatingAddress address, Node node) {

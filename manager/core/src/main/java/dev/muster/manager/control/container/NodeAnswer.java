@@ -8,11 +8,18 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Waits for the one response of a call to a node. */
 public final class NodeAnswer {
@@ -48,5 +55,20 @@ public final class NodeAnswer {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("node " + node + " was not waited for");
         }
+    }
+
+    /** Asks the nodes at the same time, and keeps their order. {@code failed} turns a failure's message into an answer. */
+    static <N, R> Map<N, R> ofAll(Collection<N> nodes, Function<N, Callable<R>> question, Function<String, R> failed) {
+        var asked = new LinkedHashMap<N, Future<R>>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            nodes.forEach(node -> asked.put(node, threads.submit(question.apply(node))));
+        }
+        var answers = new LinkedHashMap<N, R>();
+        asked.forEach((node, answer) -> answers.put(
+                node,
+                answer.state() == Future.State.SUCCESS
+                        ? answer.resultNow()
+                        : failed.apply(String.valueOf(answer.exceptionNow().getMessage()))));
+        return answers;
     }
 }

@@ -139,8 +139,7 @@ public final class NodeDisks {
             throw ControlFailure.unavailable("node " + name(node) + " is down");
         }
         if (!permits.tryAcquire()) {
-            throw ControlFailure.exhausted(
-                    "this manager is waiting for " + MAX + " responses from nodes: try" + " again");
+            throw ControlFailure.exhausted("this manager is waiting for " + MAX + " responses from nodes: try again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)

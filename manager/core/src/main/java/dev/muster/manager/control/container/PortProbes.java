@@ -15,10 +15,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.HashSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -47,19 +44,11 @@ public final class PortProbes {
             throw ControlFailure.invalid("a port check takes up to " + MAX_NODES + " nodes, and two TCP ports");
         }
         var state = transactions.read();
-        var reports = new HashMap<String, Future<PortReport>>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var id : Set.copyOf(request.getNodeIdsList())) {
-                reports.put(id, threads.submit(() -> report(state, id, request.getHost())));
-            }
-        }
-        var response = ProbeNewHostResponse.newBuilder();
-        reports.forEach((id, report) -> response.putReports(
-                id,
-                report.state() == Future.State.SUCCESS
-                        ? report.resultNow()
-                        : notTested(String.valueOf(report.exceptionNow().getMessage()))));
-        return response.build();
+        var reports = NodeAnswer.ofAll(
+                new HashSet<>(request.getNodeIdsList()),
+                id -> () -> report(state, id, request.getHost()),
+                PortProbes::notTested);
+        return ProbeNewHostResponse.newBuilder().putAllReports(reports).build();
     }
 
     /** Throws {@link RpcFailure} if the node cannot be asked. */

@@ -7,13 +7,10 @@ import dev.muster.api.channel.NodeChannel;
 import dev.muster.api.text.ShownText;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Asks the managers whether they can decrypt files. Any thread. */
 public record SopsChecks(NodeChannel channel) {
@@ -21,17 +18,13 @@ public record SopsChecks(NodeChannel channel) {
 
     /** A sentence for each problem, with the managers that have it. They are asked at the same time. */
     public List<String> problems(ClusterState state) {
-        var asked = new HashMap<Node, Future<String>>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            state.managers().values().forEach(node -> asked.put(node, threads.submit(() -> ask(node))));
-        }
+        var answers = NodeAnswer.ofAll(
+                state.managers().values(),
+                node -> () -> ask(node),
+                _ -> "the daemon did not say whether sops is installed");
         var byProblem = new TreeMap<String, Set<String>>();
-        asked.forEach((node, answer) -> byProblem
-                .computeIfAbsent(
-                        answer.state() == Future.State.SUCCESS
-                                ? answer.resultNow()
-                                : "the daemon did not say whether sops is installed",
-                        _ -> new TreeSet<>())
+        answers.forEach((node, problem) -> byProblem
+                .computeIfAbsent(problem, _ -> new TreeSet<>())
                 .add(node.getDescription().getHostname()));
         byProblem.remove("");
         return byProblem.entrySet().stream()

@@ -83,8 +83,7 @@ public final class TaskDetails {
             Task task, NodeCall<Q, Empty, R> call, Q request, Receiver<R> receiver) throws IOException {
         var node = NodeName.of(transactions.afterwards(), task.getNodeId());
         if (!permits.tryAcquire()) {
-            throw ControlFailure.exhausted(
-                    "this manager is already querying nodes about " + MAX + " tasks: try" + " again");
+            throw ControlFailure.exhausted("this manager is already querying nodes about " + MAX + " tasks: try again");
         }
         try (var conversation = nodes.open(task.getNodeId(), call, request)) {
             var part = NodeAnswer.await(node, conversation, TIMEOUT);
