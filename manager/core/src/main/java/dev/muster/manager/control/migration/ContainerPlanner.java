@@ -31,6 +31,10 @@ record ContainerPlanner(
         return Names.of(service.getSpec());
     }
 
+    private void differs(String part, String text) {
+        differences.add(name() + ":" + part, name(), text);
+    }
+
     private ContainerSpec.Builder container() {
         return service.getSpecBuilder().getTaskBuilder().getContainerBuilder();
     }
@@ -47,9 +51,8 @@ record ContainerPlanner(
                     requireNoEarlier(target, volume);
                 } else if (!service.getAnonymousPathsList().contains(target)) {
                     service.addAnonymousPaths(target);
-                    differences.add(
-                            name() + ":" + target,
-                            name(),
+                    differs(
+                            target,
                             "its tasks start without their files in " + target + ", which is an anonymous volume"
                                     + (nested ? ", and then write to the named volume around it" : "")
                                     + ". The files stay in Docker, in volumes whose names begin with " + name()
@@ -63,9 +66,8 @@ record ContainerPlanner(
     private void requireNoEarlier(String target, String volume) {
         var earlier = state.cluster().orElseThrow().getKeptVolumesOrDefault(MigratedMounts.key(name(), target), volume);
         if (!earlier.equals(volume)) {
-            differences.add(
-                    name() + ":" + target,
-                    name(),
+            differs(
+                    target,
                     "it no longer mounts the volume " + earlier + ", which has its data of an earlier move, and would"
                             + " move with the files that it has now. To use that data, the stack file needs "
                             + SwarmMarks.stackFileLines(earlier, target));
@@ -76,9 +78,8 @@ record ContainerPlanner(
         running.stream()
                 .filter(one -> one.container().getOwnFilesCount() > 0)
                 .findFirst()
-                .ifPresent(one -> differences.add(
-                        name() + ":files",
-                        name(),
+                .ifPresent(one -> differs(
+                        "files",
                         "Docker deletes the files that it has written outside its volumes, as at each restart, such as "
                                 + String.join(", ", one.container().getOwnFilesList())
                                 + ". To see all, run `docker diff "
@@ -97,7 +98,6 @@ record ContainerPlanner(
     private void image() {
         var image = container().getImage();
         var shown = GroupPlan.Image.newBuilder().setName(image);
-        var difference = name() + ":image";
         var digest = ImageReference.find(image).flatMap(this::commonDigest);
         var ids = running.stream()
                 .map(one -> one.container().getImageId())
@@ -106,16 +106,14 @@ record ContainerPlanner(
         var retagged =
                 running.stream().filter(one -> one.container().getTagMoved()).findFirst();
         if (!image.contains("@") && digest.isEmpty() && retagged.isPresent()) {
-            differences.add(
-                    difference,
-                    name(),
+            differs(
+                    "image",
                     image + " on " + retagged.get().hostname() + " is no longer the image that it runs, so it would get"
                             + " another program. To keep this one, run there: `docker tag "
                             + retagged.get().container().getImageId() + " " + image + "`");
         } else if (!image.contains("@") && digest.isEmpty() && ids.size() > 1) {
-            differences.add(
-                    difference,
-                    name(),
+            differs(
+                    "image",
                     image + " is not the same image on "
                             + Words.list(running.stream()
                                     .map(RunningContainer::hostname)
@@ -123,7 +121,7 @@ record ContainerPlanner(
                                     .toList())
                             + ", and all its tasks would get one of them");
         }
-        if (!differences.isAccepted(difference) && !running.isEmpty()) {
+        if (!differences.isAccepted(name() + ":image") && !running.isEmpty()) {
             running.forEach(one ->
                     service.putImageIds(one.host().getNodeId(), one.container().getImageId()));
             if (!image.contains("@") && digest.isPresent()) {

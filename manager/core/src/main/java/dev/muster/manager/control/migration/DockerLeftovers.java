@@ -7,9 +7,7 @@ import dev.muster.api.MigratedService;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
-import dev.muster.api.channel.NodeCall;
 import dev.muster.api.image.ImageReference;
-import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -28,7 +26,8 @@ record DockerLeftovers(SwarmHosts hosts, List<Migration> moved) {
     List<String> lines() {
         var byName = new TreeMap<String, MigrationHost>();
         hosts.hosts().forEach(host -> byName.put(host.getHostname(), host));
-        var dockers = Parallel.map(byName.values(), this::ask);
+        var request = DockerHostRequest.newBuilder().setContents(true).build();
+        var dockers = Parallel.map(byName.values(), host -> hosts.tryInspect(host, request, SwarmHosts.QUICK));
         var services = moved.stream()
                 .flatMap(group -> group.getServicesList().stream())
                 .map(MigratedService::getSpec)
@@ -78,15 +77,6 @@ record DockerLeftovers(SwarmHosts hosts, List<Migration> moved) {
                 "configs that Muster lacks",
                 swarm.getConfigsList().stream()
                         .filter(name -> state.configNamed(name).isEmpty()));
-    }
-
-    private DockerHost ask(MigrationHost host) {
-        try {
-            var request = DockerHostRequest.newBuilder().setContents(true).build();
-            return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
-        } catch (RpcFailure e) {
-            return DockerHost.newBuilder().setProblem(e.text()).build();
-        }
     }
 
     private static String tag(String image) {

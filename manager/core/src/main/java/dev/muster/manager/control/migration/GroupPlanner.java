@@ -214,9 +214,7 @@ final class GroupPlanner {
     }
 
     private void requireHomes(MigratedService service) {
-        var constraints = Constraints.of(
-                        service.getSpec().getTask().getPlacement().getConstraintsList())
-                .all();
+        var constraints = constraints(service).all();
         for (var task : service.getTasksList()) {
             MigratedServices.otherHome(migration, service, task)
                     .ifPresent(volume -> constraints.stream()
@@ -226,6 +224,10 @@ final class GroupPlanner {
                                     + NodeName.of(draft, volume.getNodeIds(0)) + ", with the volume " + volume.getName()
                                     + ", but that does not meet " + unmet + ". Change the constraint in Docker")));
         }
+    }
+
+    private static Constraints constraints(MigratedService service) {
+        return Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
     }
 
     private void compareSettings() {
@@ -316,9 +318,7 @@ final class GroupPlanner {
     /** Tasks stay on their hosts, so these must suit them here too. */
     private void requireHosts(MigratedService service) {
         var name = Names.of(service.getSpec());
-        var constraints = Constraints.of(
-                        service.getSpec().getTask().getPlacement().getConstraintsList())
-                .all();
+        var constraints = constraints(service).all();
         for (var id : Migrations.nodeIds(service.getTasksList().stream().filter(TaskStates::active))) {
             var node = draft.node(id).orElseThrow();
             var where = name + " runs on " + node.getDescription().getHostname();

@@ -15,7 +15,6 @@ import dev.muster.api.RunMigrationRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.SwarmSnapshot;
 import dev.muster.api.Timestamps;
-import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
@@ -24,7 +23,6 @@ import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
-import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,13 +101,7 @@ public record MigrationPlans(
                         .sorted(Comparator.comparing(MigrationHost::getHostname))
                         .toList());
         var inspection = MigrationPlanner.inspection(clusters.swarm());
-        var dockers = hosts.each(host -> {
-            try {
-                return hosts.ask(host, NodeCall.INSPECT_DOCKER, inspection, INSPECTION);
-            } catch (RpcFailure e) {
-                return DockerHost.newBuilder().setProblem(e.text()).build();
-            }
-        });
+        var dockers = hosts.each(host -> hosts.tryInspect(host, inspection, INSPECTION));
         return new MigrationPlanner(clusters, dockers, request, random).plan();
     }
 

@@ -166,11 +166,15 @@ public final class MigrationSteps {
     /** Before work that may take long. */
     private void forgetWait(Migration migration) {
         if (!migration.getWaiting().isEmpty()) {
-            change(
-                    migration,
-                    (stored, services) -> services.changes()
-                            .update(stored.toBuilder().clearWaiting().build()));
+            setWaiting(migration, "");
         }
+    }
+
+    private void setWaiting(Migration migration, String reason) {
+        change(migration, (stored, services) -> {
+            var waiting = stored.toBuilder().setWaiting(reason).build();
+            services.changes().update(waiting);
+        });
     }
 
     private void copySecrets(Migration migration, SwarmHosts hosts) {
@@ -255,9 +259,7 @@ public final class MigrationSteps {
     private void giveUp(Migration migration, SwarmHosts hosts, List<MigratedService> missing) {
         delay.only(List.of(), hosts, clock.instant());
         var text = "the swarm has not started "
-                + Words.few(missing.stream()
-                        .map(service -> Names.of(service.getSpec()))
-                        .toList())
+                + SwarmWatch.names(missing)
                 + ": see `docker service ps`"
                 + (missing.stream().anyMatch(service -> service.getReturnToCount() > 0)
                         ? ". A node.id constraint keeps it on the host with its data"
@@ -282,12 +284,7 @@ public final class MigrationSteps {
             var written = Timestamps.instant(migration.getMeta().getUpdatedAt());
             if (!failure.text().equals(migration.getWaiting())
                     && !clock.instant().isBefore(written.plus(QUIET))) {
-                change(
-                        migration,
-                        (stored, services) -> services.changes()
-                                .update(stored.toBuilder()
-                                        .setWaiting(failure.text())
-                                        .build()));
+                setWaiting(migration, failure.text());
             }
             return;
         }

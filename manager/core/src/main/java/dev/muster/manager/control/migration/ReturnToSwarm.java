@@ -14,6 +14,7 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.UsedPayload;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
@@ -140,19 +141,10 @@ record ReturnToSwarm(ClusterState state, Migration migration) {
     List<Payload> rotated() {
         return migration.getServicesList().stream()
                 .filter(service -> !service.getServiceId().isEmpty())
-                .map(service -> service.getSpec().getTask().getContainer())
-                .flatMap(container -> Stream.concat(
-                        container.getSecretsList().stream()
-                                .flatMap(one -> state
-                                        .secretNamed(one.getSecretName())
-                                        .filter(now -> !now.getId().equals(one.getSecretId()))
-                                        .stream()),
-                        container.getConfigsList().stream()
-                                .flatMap(one -> state
-                                        .configNamed(one.getConfigName())
-                                        .filter(now -> !now.getId().equals(one.getConfigId()))
-                                        .stream())))
-                .map(Payload::new)
+                .flatMap(service -> UsedPayload.of(service.getSpec()).stream())
+                .flatMap(used -> used.newest(state).stream()
+                        .map(Payload::new)
+                        .filter(now -> !now.key().id().equals(used.id())))
                 .distinct()
                 .toList();
     }

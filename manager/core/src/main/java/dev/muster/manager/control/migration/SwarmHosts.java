@@ -3,6 +3,8 @@ package dev.muster.manager.control.migration;
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.ContainerOrder;
+import dev.muster.api.DockerHost;
+import dev.muster.api.DockerHostRequest;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigrationHost;
@@ -82,6 +84,15 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
                     .orElseThrow(() -> ControlFailure.unavailable("node " + name + " has not answered"));
         } catch (RpcFailure e) {
             throw new ControlFailure(e.code(), e.text());
+        }
+    }
+
+    /** What the host says of its Docker. If it cannot be asked, the answer has only that problem. */
+    DockerHost tryInspect(MigrationHost host, DockerHostRequest request, Duration timeout) {
+        try {
+            return ask(host, NodeCall.INSPECT_DOCKER, request, timeout);
+        } catch (RpcFailure e) {
+            return DockerHost.newBuilder().setProblem(e.text()).build();
         }
     }
 

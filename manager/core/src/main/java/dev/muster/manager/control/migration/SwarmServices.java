@@ -16,7 +16,6 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.text.Words;
-import dev.muster.rpc.RpcFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,11 +95,7 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
 
     /** Asks each host's Docker, so it also shows that all can be reached. */
     Map<MigrationHost, DockerHost> inspect() {
-        var request = DockerHostRequest.newBuilder()
-                .addAllServices(migration.getServicesList().stream()
-                        .map(MigratedService::getSwarmId)
-                        .toList())
-                .build();
+        var request = inspection(migration.getServicesList());
         return hosts.each(host -> hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK));
     }
 
@@ -139,20 +134,11 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
 
     /** A swarm does not wait for a container that it is still stopping. A host that cannot be asked holds nothing up. */
     private List<MigratedService> withoutContainers(List<MigratedService> services) {
-        var request = DockerHostRequest.newBuilder()
-                .addAllServices(
-                        services.stream().map(MigratedService::getSwarmId).toList())
-                .build();
+        var request = inspection(services);
         var stopping = hosts
                 .only(id ->
                         services.stream().anyMatch(one -> one.getReturnToList().contains(id)))
-                .each(host -> {
-                    try {
-                        return hosts.ask(host, NodeCall.INSPECT_DOCKER, request, SwarmHosts.QUICK);
-                    } catch (RpcFailure _) {
-                        return DockerHost.getDefaultInstance();
-                    }
-                })
+                .each(host -> hosts.tryInspect(host, request, SwarmHosts.QUICK))
                 .values()
                 .stream()
                 .flatMap(docker -> docker.getActiveServicesList().stream())
@@ -160,6 +146,11 @@ record SwarmServices(SwarmHosts hosts, Migration migration) {
         return services.stream()
                 .filter(one -> !stopping.contains(one.getSwarmId()))
                 .toList();
+    }
+
+    private static DockerHostRequest inspection(List<MigratedService> services) {
+        var ids = services.stream().map(MigratedService::getSwarmId).toList();
+        return DockerHostRequest.newBuilder().addAllServices(ids).build();
     }
 
     private static List<MigratedService> where(

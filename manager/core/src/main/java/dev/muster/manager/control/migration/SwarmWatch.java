@@ -166,7 +166,7 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
                 .toList();
     }
 
-    private static String names(List<MigratedService> services) {
+    static String names(List<MigratedService> services) {
         return Words.few(
                 services.stream().map(service -> Names.of(service.getSpec())).toList());
     }
