@@ -16,7 +16,8 @@ import dev.muster.manager.state.object.StoredObjects;
 public record Payload(Message object) {
     public Payload {
         if (!(object instanceof Secret) && !(object instanceof Config)) {
-            throw unknown(object);
+            throw new IllegalArgumentException("neither a secret nor a config: "
+                    + object.getDescriptorForType().getFullName());
         }
     }
 
@@ -47,11 +48,9 @@ public record Payload(Message object) {
     }
 
     public Annotations annotations() {
-        return switch (object) {
-            case Secret secret -> secret.getSpec().getAnnotations();
-            case Config config -> config.getSpec().getAnnotations();
-            default -> throw unknown(object);
-        };
+        return object instanceof Secret secret
+                ? secret.getSpec().getAnnotations()
+                : config().getSpec().getAnnotations();
     }
 
     /** The version number, starting at 1. */
@@ -61,22 +60,14 @@ public record Payload(Message object) {
 
     /** Zero in a first version. */
     private long storedVersion() {
-        return switch (object) {
-            case Secret secret -> secret.getPayloadVersion();
-            case Config config -> config.getPayloadVersion();
-            default -> throw unknown(object);
-        };
+        return object instanceof Secret secret ? secret.getPayloadVersion() : config().getPayloadVersion();
     }
 
     /** The part that a container sees. */
     public Message content() {
-        return switch (object) {
-            case Secret secret ->
-                secret.getSpec().toBuilder().clearAnnotations().build();
-            case Config config ->
-                config.getSpec().toBuilder().clearAnnotations().build();
-            default -> throw unknown(object);
-        };
+        return object instanceof Secret secret
+                ? secret.getSpec().toBuilder().clearAnnotations().build()
+                : config().getSpec().toBuilder().clearAnnotations().build();
     }
 
     /** This payload as an earlier version: it frees its name, and is deleted when nothing needs it any more. */
@@ -87,11 +78,7 @@ public record Payload(Message object) {
     }
 
     public Message spec() {
-        return switch (object) {
-            case Secret secret -> secret.getSpec();
-            case Config config -> config.getSpec();
-            default -> throw unknown(object);
-        };
+        return object instanceof Secret secret ? secret.getSpec() : config().getSpec();
     }
 
     /** Omitted fields count as unchanged: clients cannot read a secret's data, so they cannot send it back. */
@@ -120,23 +107,17 @@ public record Payload(Message object) {
     }
 
     Payload with(Annotations annotations, long version) {
-        return switch (object) {
-            case Secret secret -> {
-                var changed = secret.toBuilder().setPayloadVersion(version);
-                changed.getSpecBuilder().setAnnotations(annotations);
-                yield new Payload(changed.build());
-            }
-            case Config config -> {
-                var changed = config.toBuilder().setPayloadVersion(version);
-                changed.getSpecBuilder().setAnnotations(annotations);
-                yield new Payload(changed.build());
-            }
-            default -> throw unknown(object);
-        };
+        if (object instanceof Secret secret) {
+            var changed = secret.toBuilder().setPayloadVersion(version);
+            changed.getSpecBuilder().setAnnotations(annotations);
+            return new Payload(changed.build());
+        }
+        var changed = config().toBuilder().setPayloadVersion(version);
+        changed.getSpecBuilder().setAnnotations(annotations);
+        return new Payload(changed.build());
     }
 
-    private static IllegalArgumentException unknown(Message object) {
-        return new IllegalArgumentException("neither a secret nor a config: "
-                + object.getDescriptorForType().getFullName());
+    private Config config() {
+        return (Config) object;
     }
 }

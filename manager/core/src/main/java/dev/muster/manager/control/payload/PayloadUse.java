@@ -73,9 +73,8 @@ public final class PayloadUse {
     public static Set<String> users(ClusterState state, Payload payload, Set<String> leaving) {
         var users = new TreeSet<String>();
         addUsers(state, payload.key(), leaving, users);
-        for (var earlier : state.earlierVersions(
-                payload.key().kind(), payload.annotations().getName())) {
-            addUsers(state, new ObjectKey(payload.key().kind(), earlier), leaving, users);
+        for (var earlier : PayloadVersions.earlier(state, payload)) {
+            addUsers(state, earlier.key(), leaving, users);
         }
         return users;
     }

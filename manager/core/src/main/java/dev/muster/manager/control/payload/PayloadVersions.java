@@ -1,7 +1,6 @@
 package dev.muster.manager.control.payload;
 
 import dev.muster.api.Config;
-import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
@@ -11,6 +10,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.control.service.UsedPayload;
 import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -74,24 +74,21 @@ public final class PayloadVersions {
      * @return the version that has the name afterwards: {@code stored} if nothing differs
      */
     public Payload put(Payload stored, Payload wanted) {
-        Payload current;
-        if (stored.content().equals(wanted.content())) {
-            var name = stored.annotations().getName();
-            current = stored.annotations()
-                            .getLabelsMap()
-                            .equals(wanted.annotations().getLabelsMap())
-                    ? stored
-                    : stored.with(wanted.annotations().toBuilder().setName(name).build(), stored.version());
-            if (!current.equals(stored)) {
-                changes.update(current.object());
-            }
-        } else {
+        if (!stored.content().equals(wanted.content())) {
             var earlier = earlier(state, stored);
-            current = replace(stored, wanted, earlier);
+            var current = replace(stored, wanted, earlier);
             successors.put(stored.key(), current.key().id());
             follow(earlier, current);
+            return current;
         }
-        return current;
+        if (stored.annotations().getLabelsMap().equals(wanted.annotations().getLabelsMap())) {
+            return stored;
+        }
+        var name = stored.annotations().getName();
+        var relabelled =
+                stored.with(wanted.annotations().toBuilder().setName(name).build(), stored.version());
+        changes.update(relabelled.object());
+        return relabelled;
     }
 
     /** Also updates services that were rolled back to an earlier version, even if the content has not changed now. */
@@ -160,23 +157,11 @@ public final class PayloadVersions {
     }
 
     private ServiceSpec follow(ServiceSpec spec) {
-        var followed = spec.toBuilder();
-        var container = followed.getTaskBuilder().getContainerBuilder();
-        for (var secret : container.getSecretsBuilderList()) {
-            successor(Kind.KIND_SECRET, secret.getSecretId(), secret.getSecretName())
-                    .ifPresent(secret::setSecretId);
-        }
-        for (var config : container.getConfigsBuilderList()) {
-            successor(Kind.KIND_CONFIG, config.getConfigId(), config.getConfigName())
-                    .ifPresent(config::setConfigId);
-        }
-        return followed.build();
-    }
-
-    private Optional<String> successor(Kind kind, String id, String name) {
-        return id.isEmpty() || Names.isEarlierVersion(name)
-                ? Optional.empty()
-                : Optional.ofNullable(successors.get(new ObjectKey(kind, id)));
+        return UsedPayload.withIds(
+                spec,
+                used -> used.id().isEmpty() || Names.isEarlierVersion(used.name())
+                        ? used.id()
+                        : successors.getOrDefault(new ObjectKey(used.kind(), used.id()), used.id()));
     }
 
     /** Updates the services that use the changed payloads, and returns their names by id. */

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Names;
 import dev.muster.api.Placement;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ConstraintSyntax;
@@ -20,11 +21,9 @@ public final class ConstraintCheck {
     public static List<String> withoutEffect(Placement placement) {
         return placement.getSpreadList().stream()
                 .filter(descriptor -> !ConstraintSyntax.isLabel(descriptor))
-                .map(descriptor -> "the placement preference 'spread=" + descriptor + "' has no effect: expected"
-                        + " spread=node.labels.NAME or"
-                        + " spread=engine.labels.NAME;"
-                        + " tasks are spread over nodes"
-                        + " without one")
+                .map(
+                        descriptor -> "the placement preference 'spread=" + descriptor + "' has no effect: expected"
+                                + " spread=node.labels.NAME or spread=engine.labels.NAME; tasks are spread over nodes without one")
                 .toList();
     }
 
@@ -52,7 +51,7 @@ public final class ConstraintCheck {
     public static List<String> unmetInStack(ClusterState state, ServiceSpec spec, boolean dryRun) {
         return dryRun || Replicas.isGlobal(spec)
                 ? unmet(state, spec.getTask().getPlacement()).stream()
-                        .map(warning -> "service " + spec.getAnnotations().getName() + ": " + warning)
+                        .map(warning -> "service " + Names.of(spec) + ": " + warning)
                         .toList()
                 : List.of();
     }
@@ -76,7 +75,7 @@ public final class ConstraintCheck {
         if (unfit.isEmpty()) {
             return List.of();
         }
-        var name = spec.getAnnotations().getName();
+        var name = Names.of(spec);
         var image = ": its image is for " + String.join(", ", Platforms.names(placement.getPlatformsList()));
         var others = String.join(", ", Platforms.namesOf(unfit.stream()));
         if (unfit.size() < nodes.size()) {

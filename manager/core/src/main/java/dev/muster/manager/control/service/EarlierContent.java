@@ -1,5 +1,7 @@
 package dev.muster.manager.control.service;
 
+import static dev.muster.manager.control.service.ImagePins.image;
+
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
@@ -133,9 +135,5 @@ public record EarlierContent(ClusterState state, ServiceSpec target) {
                 .filter(last -> ImageBuilds.replaces(
                         ServiceSpec.newBuilder().setTask(last.getTask()).build(), target))
                 .isPresent();
-    }
-
-    private static String image(ServiceSpec spec) {
-        return spec.getTask().getContainer().getImage();
     }
 }

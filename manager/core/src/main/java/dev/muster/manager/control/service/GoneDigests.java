@@ -1,5 +1,7 @@
 package dev.muster.manager.control.service;
 
+import static dev.muster.manager.control.service.ImagePins.image;
+
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.service.Canaries;
@@ -52,9 +54,5 @@ public record GoneDigests(ImageResolver resolver) {
                 ? Optional.of("image " + image + " is gone from its registry, so " + Names.of(target)
                         + " can start only on nodes that still have it")
                 : Optional.empty();
-    }
-
-    private static String image(ServiceSpec spec) {
-        return spec.getTask().getContainer().getImage();
     }
 }

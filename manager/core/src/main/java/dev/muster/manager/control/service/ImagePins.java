@@ -141,7 +141,7 @@ public final class ImagePins {
         return Optional.of(new Pinned(ImageBuilds.withId(spec, id), Optional.of(note), false));
     }
 
-    private static String image(ServiceSpec spec) {
+    static String image(ServiceSpec spec) {
         return spec.getTask().getContainer().getImage();
     }
 

@@ -25,7 +25,7 @@ final class Jobs {
         }
         if (job.hasStopped()) {
             throw ControlFailure.precondition(
-                    "job " + name + " is stopped: first run `muster service" + " start " + name + "`");
+                    "job " + name + " is stopped: first run `muster service start " + name + "`");
         }
         if (!JobRuns.isScheduled(job)) {
             if (state.tasksByService(job.getId()).stream().anyMatch(TaskStates::active)) {

@@ -59,25 +59,15 @@ final class NodeRules {
         var templates = new PayloadTemplates(
                 values,
                 container,
-                id -> container.getSecretsList().stream()
-                        .filter(reference -> reference.getSecretId().equals(id))
-                        .findFirst()
-                        .map(references::secret)
-                        .orElseThrow()
-                        .getData(),
-                id -> container.getConfigsList().stream()
-                        .filter(reference -> reference.getConfigId().equals(id))
-                        .findFirst()
-                        .map(references::config)
-                        .orElseThrow()
-                        .getData());
+                id -> references.secret(id).getData(),
+                id -> references.config(id).getData());
         try {
             for (SecretReference reference : container.getSecretsList()) {
-                var secret = references.secret(reference);
+                var secret = references.secret(reference.getSecretId());
                 templates.expand("secret " + reference.getSecretName(), secret.getTemplating(), secret.getData());
             }
             for (ConfigReference reference : container.getConfigsList()) {
-                var config = references.config(reference);
+                var config = references.config(reference.getConfigId());
                 templates.expand("config " + reference.getConfigName(), config.getTemplating(), config.getData());
             }
         } catch (TemplateFailure e) {

@@ -157,17 +157,13 @@ public final class References {
     }
 
     /** The secret of a resolved reference. */
-    SecretSpec secret(SecretReference reference) {
-        return find(secrets, reference.getSecretId(), reference.getSecretName())
-                .orElseThrow()
-                .getSpec();
+    SecretSpec secret(String id) {
+        return secrets.apply(id).orElseThrow().getSpec();
     }
 
     /** Like {@link #secret}, for a config. */
-    ConfigSpec config(ConfigReference reference) {
-        return find(configs, reference.getConfigId(), reference.getConfigName())
-                .orElseThrow()
-                .getSpec();
+    ConfigSpec config(String id) {
+        return configs.apply(id).orElseThrow().getSpec();
     }
 
     private static String shown(String id, String name) {

@@ -94,12 +94,8 @@ public record ServiceAdmission(
             }
         }
         Labels.ofServices()
-                .filter(label -> label.isIn(spec) && !label.isIn(before) && state.featureLevel() < label.level())
-                .findFirst()
-                .ifPresent(label -> {
-                    throw ControlFailure.precondition("label " + label.key() + " requires feature level "
-                            + label.level() + ": upgrade all managers first");
-                });
+                .filter(label -> label.isIn(spec) && !label.isIn(before))
+                .forEach(label -> ControlFailure.requireLevel(state, label.level(), "label " + label.key()));
         if (UnhealthyLabel.keeps(spec) && !UnhealthyLabel.keeps(before)) {
             stored.ifPresent(this::requireNodesThatKeep);
         }

@@ -15,7 +15,6 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.difference.Differences;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -61,7 +60,7 @@ public final class ServiceHistory {
                 .sorted(Comparator.comparingLong(ServiceRevision::getRevision))
                 .toList();
         var versions = new ArrayList<ServiceVersion>();
-        for (var revision : revisions) {
+        for (var revision : revisions.reversed()) {
             var version = ServiceVersion.newBuilder()
                     .setRevision(revision.getRevision())
                     .setCreatedAt(revision.getMeta().getCreatedAt())
@@ -82,7 +81,6 @@ public final class ServiceHistory {
                             .setAfter(Long.toString(scaling.getAfter())));
             versions.add(version.build());
         }
-        Collections.reverse(versions);
         return versions;
     }
 

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.stack;
 
-import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
@@ -32,9 +31,7 @@ final class PlanIds {
 
     /** Refuses a deploy that names a plan, and would now do something else. */
     static void require(
-            ClusterState state, ApplyStackRequest request, List<StackAction> actions, List<ServiceSpec> services) {
-        String id = request.getPlanId();
-        String stack = request.getStack().getNamespace();
+            ClusterState state, String id, String stack, List<StackAction> actions, List<ServiceSpec> services) {
         if (id.isEmpty() || id.endsWith("_" + hash(state, stack, actions, services))) {
             return;
         }

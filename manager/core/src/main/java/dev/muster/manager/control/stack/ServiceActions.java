@@ -2,6 +2,7 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
@@ -20,11 +21,7 @@ record ServiceActions(ClusterState state, Differences differences) {
 
     /** @param after the service as the deploy leaves it */
     StackAction of(StackAction.Action action, Service after) {
-        var result = StackAction.newBuilder()
-                .setAction(action)
-                .setKind(Kind.KIND_SERVICE)
-                .setName(after.getSpec().getAnnotations().getName())
-                .setId(after.getId());
+        var result = Stacks.action(action, Kind.KIND_SERVICE, Names.of(after), after.getId());
         switch (action) {
             case CREATE ->
                 result.addChanges(FieldChange.newBuilder()

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.stack;
 
-import com.google.protobuf.Message;
 import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Ids;
@@ -141,7 +140,7 @@ final class StackPlan {
         stack.getClusterVolumesList().forEach(this::clusterVolume);
         // A service of the stack holds no port until it is processed, so that two services can swap their ports.
         for (var spec : services) {
-            state.serviceNamed(spec.getAnnotations().getName()).ifPresent(stored -> {
+            state.serviceNamed(Names.of(spec)).ifPresent(stored -> {
                 ownership.require(stored);
                 staying.remove(stored.getId());
             });
@@ -153,17 +152,12 @@ final class StackPlan {
         DependencyOrder.of(services).forEach(this::service);
         followers(services);
         dependencies(services);
-        if (!prune) {
-            return decided();
+        if (prune) {
+            // Done last, because only now is it known which objects the services use.
+            var leftovers = new StackPrune(state, changes, stack, staying.values(), this::mayRemove);
+            actions.addAll(leftovers.decide());
+            notes.addAll(leftovers.kept());
         }
-        // Done last, because only now is it known which objects the services use.
-        var leftovers = new StackPrune(state, changes, stack, staying.values(), this::mayRemove);
-        actions.addAll(leftovers.decide());
-        notes.addAll(leftovers.kept());
-        return decided();
-    }
-
-    private Decided decided() {
         return new Decided(
                 actions,
                 notes,
@@ -183,7 +177,7 @@ final class StackPlan {
                     && mayRemove(name)
                     && StackCheck.in(stack.getNamespace(), service.getSpec().getAnnotations())
                     && stack.getServicesList().stream()
-                            .noneMatch(spec -> spec.getAnnotations().getName().equalsIgnoreCase(name))) {
+                            .noneMatch(spec -> Names.of(spec).equalsIgnoreCase(name))) {
                 var leaving = service.toBuilder().setPendingDelete(true).build();
                 changes.update(leaving);
                 staying.remove(service.getId());
@@ -219,7 +213,8 @@ final class StackPlan {
         StackCheck.within("network " + name, () -> {
             var network = Networks.created(state, Ids.create(random), spec);
             newNetworks.add(network);
-            create(network, Kind.KIND_NETWORK, name, network.getId());
+            changes.create(network);
+            act(StackAction.Action.CREATE, Kind.KIND_NETWORK, name, network.getId());
         });
     }
 
@@ -237,21 +232,26 @@ final class StackPlan {
         var name = wanted.annotations().getName();
         var stored = state.idNamed(kind, name)
                 .flatMap(id -> state.object(new ObjectKey(kind, id)))
-                .map(Payload::new);
-        if (stored.isPresent() && !ownership.owns(stored.get().annotations())) {
-            notes.add(ownership.share(stored.get(), wanted));
-            act(StackAction.Action.UNCHANGED, kind, name, stored.get().key().id());
+                .map(Payload::new)
+                .orElse(null);
+        if (stored == null) {
+            var created = versions.create(wanted);
+            act(StackAction.Action.CREATE, kind, name, created.key().id());
             return;
         }
-        var current = stored.map(there -> versions.put(there, wanted)).orElseGet(() -> versions.create(wanted));
-        var action = stored.map(
-                        there -> there.equals(current) ? StackAction.Action.UNCHANGED : StackAction.Action.UPDATE)
-                .orElse(StackAction.Action.CREATE);
-        act(action, kind, name, current.key().id());
-        stored.filter(there -> action == StackAction.Action.UPDATE)
-                .map(there -> differences.between(there.spec(), current.spec()))
-                .ifPresent(changed -> actions.add(
-                        actions.removeLast().toBuilder().addAllChanges(changed).build()));
+        if (!ownership.owns(stored.annotations())) {
+            notes.add(ownership.share(stored, wanted));
+            act(StackAction.Action.UNCHANGED, kind, name, stored.key().id());
+            return;
+        }
+        var current = versions.put(stored, wanted);
+        var action = Stacks.action(
+                StackAction.Action.UNCHANGED, kind, name, current.key().id());
+        if (!stored.equals(current)) {
+            action.setAction(StackAction.Action.UPDATE)
+                    .addAllChanges(differences.between(stored.spec(), current.spec()));
+        }
+        actions.add(action.build());
     }
 
     /**
@@ -259,13 +259,11 @@ final class StackPlan {
      * configs too, or restart with their dependencies in the stack.
      */
     private void followers(Collection<ServiceSpec> services) {
-        var done = services.stream()
-                .map(spec -> Names.key(spec.getAnnotations().getName()))
-                .collect(Collectors.toSet());
+        var done = services.stream().map(spec -> Names.key(Names.of(spec))).collect(Collectors.toSet());
         var followers = new ArrayList<>(versions.followers());
         dependents.all().forEach(service -> followers.add(service.getSpec()));
         for (var spec : followers) {
-            var name = spec.getAnnotations().getName();
+            var name = Names.of(spec);
             boolean stays = state.idNamed(Kind.KIND_SERVICE, name)
                     .filter(staying::containsKey)
                     .isPresent();
@@ -281,7 +279,7 @@ final class StackPlan {
         }
         var check = DependencyCheck.among(staying.values());
         for (var spec : services) {
-            var name = spec.getAnnotations().getName();
+            var name = Names.of(spec);
             StackCheck.within(
                     "service " + name,
                     () -> check.require(spec, state.serviceNamed(name).map(Service::getSpec)));
@@ -289,7 +287,7 @@ final class StackPlan {
     }
 
     private void service(ServiceSpec spec) {
-        var name = spec.getAnnotations().getName();
+        var name = Names.of(spec);
         StackCheck.within("service " + name, () -> {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
             var resolved = references.resolve(
@@ -366,17 +364,7 @@ final class StackPlan {
         return UpdateMessages.isPaused(service.getUpdateStatus()) || Hooks.hasFailed(service);
     }
 
-    private void create(Message object, Kind kind, String name, String id) {
-        changes.create(object);
-        act(StackAction.Action.CREATE, kind, name, id);
-    }
-
     private void act(StackAction.Action action, Kind kind, String name, String id) {
-        actions.add(StackAction.newBuilder()
-                .setAction(action)
-                .setKind(kind)
-                .setName(name)
-                .setId(id)
-                .build());
+        actions.add(Stacks.action(action, kind, name, id).build());
     }
 }

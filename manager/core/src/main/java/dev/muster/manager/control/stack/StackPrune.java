@@ -10,10 +10,10 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
-import dev.muster.api.TaskSpec;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.UsedPayload;
 import dev.muster.manager.route.RouteSecrets;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -92,7 +92,7 @@ final class StackPrune {
         }
         var services = staying.stream()
                 .filter(service -> !service.getPendingDelete()
-                        && (uses(service.getSpec().getTask(), key.id())
+                        && (uses(service.getSpec(), key.id())
                                 || (key.kind() == Kind.KIND_SECRET
                                         && routesUse(service.getSpec(), annotations.getName()))))
                 .map(Names::of);
@@ -112,13 +112,10 @@ final class StackPrune {
                 .anyMatch(route -> RouteSecrets.uses(RouteSecrets.resolved(route, spec, state::secretNamed), secret));
     }
 
-    private static boolean uses(TaskSpec task, String id) {
-        return task.getNetworksList().stream()
+    private static boolean uses(ServiceSpec spec, String id) {
+        return spec.getTask().getNetworksList().stream()
                         .anyMatch(network -> network.getTarget().equals(id))
-                || task.getContainer().getSecretsList().stream()
-                        .anyMatch(secret -> secret.getSecretId().equals(id))
-                || task.getContainer().getConfigsList().stream()
-                        .anyMatch(config -> config.getConfigId().equals(id));
+                || UsedPayload.of(spec).stream().anyMatch(used -> used.id().equals(id));
     }
 
     /** The names of the stack's objects of one kind, including external ones. */

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.stack;
 
-import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Config;
 import dev.muster.api.Consequence;
 import dev.muster.api.Dependency;
@@ -8,6 +7,7 @@ import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
+import dev.muster.api.Names;
 import dev.muster.api.RollBackStackRequest;
 import dev.muster.api.RollBackStackResponse;
 import dev.muster.api.Secret;
@@ -124,14 +124,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
         if (request.getTo() == 0) {
             requireSameData(changes);
         }
-        PlanIds.require(
-                state,
-                ApplyStackRequest.newBuilder()
-                        .setStack(spec)
-                        .setPlanId(request.getPlanId())
-                        .build(),
-                plan.actions(),
-                spec.getServicesList());
+        PlanIds.require(state, request.getPlanId(), spec.getNamespace(), plan.actions(), spec.getServicesList());
         StackRecords.restore(state, changes, stack, target.getSources());
         var deploy = DeployRecord.newBuilder()
                 .setSpec(target.getSpec())
@@ -157,7 +150,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
     StackSpec spec() {
         var spec = target.getSpec().toBuilder().clearServices();
         target.getSpec().getServicesList().stream()
-                .filter(service -> !leaves(service.getAnnotations().getName()))
+                .filter(service -> !leaves(Names.of(service)))
                 .map(this::withoutEndlessWaits)
                 .forEach(spec::addServices);
         for (var part : target.getServicesList()) {
@@ -207,7 +200,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
     /** If the target is a rollback itself, this also has the jobs that it left alone, which have no {@link #part}. */
     private Optional<ServiceSpec> spec(String name) {
         return target.getSpec().getServicesList().stream()
-                .filter(service -> service.getAnnotations().getName().equals(name))
+                .filter(service -> Names.of(service).equals(name))
                 .findFirst();
     }
 
@@ -229,7 +222,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
         boolean awaited = target.getSpec().getServicesList().stream()
                 .flatMap(other -> other.getDependenciesList().stream())
                 .anyMatch(dependency -> dependency.getCondition() == Dependency.Condition.COMPLETED
-                        && dependency.getService().equals(spec.getAnnotations().getName()));
+                        && dependency.getService().equals(Names.of(spec)));
         return (Replicas.isJob(spec) || awaited) && !ScheduleOptions.TIMES.isIn(spec);
     }
 
@@ -256,7 +249,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
 
     /** Empty for a service of another stack, which only follows a secret or a dependency. */
     Optional<SpecChange> change(Service stored, ServiceSpec spec, Instant now) {
-        return part(spec.getAnnotations().getName())
+        return part(Names.of(spec))
                 .map(part -> SpecChange.rolledBackTo(
                         stored,
                         part.getId().equals(stored.getId()) ? part.getRevision() : 0,
@@ -267,7 +260,7 @@ record StackRollback(ClusterState state, DeployRecord target, List<DeployRecord>
 
     /** A service that comes back after its removal. Its steps have run before, if it has succeeded. */
     SpecChange created(SpecChange change) {
-        return part(change.service().getSpec().getAnnotations().getName())
+        return part(Names.of(change.service()))
                 .filter(part -> part.getResult() == Result.SUCCEEDED)
                 .map(_ -> new SpecChange(
                         change.service().toBuilder().clearPreStart().build(), change.revision()))

@@ -98,7 +98,12 @@ public final class Stacks {
                 : reporting.commit("ApplyStack", (state, changes) -> {
                     var sources = StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
-                    PlanIds.require(state, labelled, done.actions(), decided.services());
+                    PlanIds.require(
+                            state,
+                            request.getPlanId(),
+                            request.getStack().getNamespace(),
+                            done.actions(),
+                            decided.services());
                     addition.accept(state, changes);
                     var spec = labelled.getStack().toBuilder()
                             .clearSecrets()
@@ -254,12 +259,15 @@ public final class Stacks {
     }
 
     static StackAction removed(Kind kind, String name, String id) {
+        return action(StackAction.Action.REMOVE, kind, name, id).build();
+    }
+
+    static StackAction.Builder action(StackAction.Action action, Kind kind, String name, String id) {
         return StackAction.newBuilder()
-                .setAction(StackAction.Action.REMOVE)
+                .setAction(action)
                 .setKind(kind)
                 .setName(name)
-                .setId(id)
-                .build();
+                .setId(id);
     }
 
     public StackHistoryResponse history(StackHistoryRequest request) {
