@@ -18,11 +18,11 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Predicts which tasks a change of a service replaces, starts and stops, if nothing fails meanwhile. Pure. */
 public final class TaskTurnovers {
@@ -38,13 +38,9 @@ public final class TaskTurnovers {
      * @return empty if all tasks stay as they are
      */
     public static Optional<TaskTurnover> of(ClusterState state, Service service) {
-        var living = new ArrayList<Task>();
-        state.slots(service.getId())
-                .values()
-                .forEach(slot -> slot.values().stream()
-                        .filter(TaskStates::active)
-                        .findFirst()
-                        .ifPresent(living::add));
+        List<Task> living = state.slots(service.getId()).values().stream()
+                .flatMap(slot -> slot.values().stream().filter(TaskStates::active).findFirst().stream())
+                .toList();
         var turnover = service.getPendingDelete() || service.hasStopped()
                 ? TaskTurnover.newBuilder().setStopped(living.size())
                 : switch (service.getSpec().getModeCase()) {
@@ -88,10 +84,7 @@ public final class TaskTurnovers {
             return 0;
         }
         var fits = fitting(spec);
-        long usable = state.nodes().values().stream()
-                .filter(NodeEligibility::takesTasks)
-                .filter(fits)
-                .count();
+        long usable = usableNodes(state, spec).count();
         long onPausedNodes = state.tasksByService(service.getId()).stream()
                 .filter(TaskStates::active)
                 .map(task -> state.node(task.getNodeId()))
@@ -118,9 +111,7 @@ public final class TaskTurnovers {
                         .getDescription()
                         .getHostname())
                 .toList();
-        long empty = state.nodes().values().stream()
-                .filter(NodeEligibility::takesTasks)
-                .filter(fits)
+        long empty = usableNodes(state, service.getSpec())
                 .filter(node ->
                         staying.stream().noneMatch(task -> task.getNodeId().equals(node.getId())))
                 .count();
@@ -135,11 +126,14 @@ public final class TaskTurnovers {
 
         long started = service.getSpec().hasReplicatedJob()
                 ? Math.min(Replicas.maxConcurrent(job), Replicas.totalCompletions(job))
-                : state.nodes().values().stream()
-                        .filter(NodeEligibility::takesTasks)
-                        .filter(fitting(service.getSpec()))
-                        .count();
+                : usableNodes(state, service.getSpec()).count();
         return TaskTurnover.newBuilder().setStarted(started).setStopped(living.size());
+    }
+
+    private static Stream<Node> usableNodes(ClusterState state, ServiceSpec spec) {
+        return state.nodes().values().stream()
+                .filter(NodeEligibility::takesTasks)
+                .filter(fitting(spec));
     }
 
     private static Predicate<Node> fitting(ServiceSpec spec) {

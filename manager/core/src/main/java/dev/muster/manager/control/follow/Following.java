@@ -191,7 +191,7 @@ public final class Following {
                 "UnfollowStack",
                 (state, changes) -> changes.delete(FollowedStacks.named(state, request.getName())
                         .orElseThrow(() -> ControlFailure.precondition(
-                                "stack " + request.getName() + " does not follow a" + " repository"))));
+                                "stack " + request.getName() + " does not follow a repository"))));
         return UnfollowStackResponse.getDefaultInstance();
     }
 

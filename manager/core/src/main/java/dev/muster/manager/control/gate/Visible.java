@@ -79,16 +79,12 @@ final class Visible {
             case ContainerSpec container ->
                 withoutInnerValues(container.toBuilder()
                         .clearEnv()
-                        .addAllEnv(container.getEnvList().stream()
-                                .map(Visible::withoutValue)
-                                .toList())
+                        .addAllEnv(hiddenEnv(container.getEnvList()))
                         .build());
             case Hook step ->
                 step.toBuilder()
                         .clearEnv()
-                        .addAllEnv(step.getEnvList().stream()
-                                .map(Visible::withoutValue)
-                                .toList())
+                        .addAllEnv(hiddenEnv(step.getEnvList()))
                         .build();
             case Driver driver ->
                 driver.toBuilder()
@@ -164,6 +160,10 @@ final class Visible {
         return IN_ADDRESS
                 .matcher(PASSWORD.matcher(option).replaceAll("$1" + HIDDEN))
                 .replaceFirst("$1" + HIDDEN + "@");
+    }
+
+    private static List<String> hiddenEnv(List<String> variables) {
+        return variables.stream().map(Visible::withoutValue).toList();
     }
 
     private static String withoutValue(String variable) {

@@ -233,8 +233,8 @@ public final class ImageShares {
         return new Copies(
                 state,
                 SharedImages.withDigest(state, digest)
-                        .orElseThrow(() -> ControlFailure.precondition(
-                                "the image was removed in the meantime: share it" + " again")));
+                        .orElseThrow(() ->
+                                ControlFailure.precondition("the image was removed in the meantime: share it again")));
     }
 
     private void unaudited(Writer.Decision<ChangeSetBuilder> decision) {

@@ -16,7 +16,6 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveNetworkResponse;
-import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.api.label.LabelPlace;
@@ -43,7 +42,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -108,10 +106,12 @@ public final class Networks {
         requireAgentLevel(state, name, NetworkFeatures.agentLevel(spec));
         if (spec.getIngress()) {
             // Each host has an address in this network, and would route traffic for the other hosts into it.
-            conflicts(state, spec).findFirst().ifPresent(conflict -> {
-                throw ControlFailure.precondition(
-                        conflict + ": nodes could no longer reach each other; choose a subnet that contains no host");
-            });
+            for (var config : spec.getIpam().getConfigsList()) {
+                HostNetworks.conflict(state, config.getSubnet()).ifPresent(conflict -> {
+                    throw ControlFailure.precondition(conflict
+                            + ": nodes could no longer reach each other; choose a subnet that contains no host");
+                });
+            }
         }
         return Network.newBuilder().setId(id).setSpec(spec).build();
     }
@@ -140,11 +140,6 @@ public final class Networks {
                         Stream.concat(overlaps, SmallestLink.warning(state, spec).stream())
                                 .map(text -> "network " + spec.getAnnotations().getName() + ": " + text))
                 .toList();
-    }
-
-    private static Stream<String> conflicts(ClusterState state, NetworkSpec spec) {
-        return spec.getIpam().getConfigsList().stream()
-                .flatMap(config -> HostNetworks.conflict(state, config.getSubnet()).stream());
     }
 
     /** Says which of the subnets overlaps with one of a network. */
@@ -250,22 +245,17 @@ public final class Networks {
         AttachedContainers.anyIn(state, network.getId()).ifPresent(container -> {
             throw ControlFailure.precondition("network " + Names.of(network) + " is in use by " + container);
         });
-        var users = new TreeSet<String>();
-        if (network.getSpec().getIngress()) {
-            state.services().values().stream()
-                    .filter(service -> stays(service, leaving) && needsIngress(service.getSpec()))
-                    .forEach(service -> users.add(Names.of(service)));
-        }
-        state.servicesUsing(ObjectKey.network(network.getId())).values().stream()
-                .filter(service -> stays(service, leaving))
-                .forEach(service -> users.add(Names.of(service)));
         // A service that has left the network still has tasks in it until its update is complete.
-        if (!network.getSpec().getIngress()) {
-            state.tasksByNetwork(network.getId()).values().stream()
-                    .flatMap(task -> state.service(task.getServiceId()).stream())
-                    .filter(service -> stays(service, leaving))
-                    .forEach(service -> users.add(Names.of(service)));
-        }
+        var others = network.getSpec().getIngress()
+                ? state.services().values().stream().filter(service -> needsIngress(service.getSpec()))
+                : state.tasksByNetwork(network.getId()).values().stream()
+                        .flatMap(task -> state.service(task.getServiceId()).stream());
+        var users = Stream.concat(state.servicesUsing(ObjectKey.network(network.getId())).values().stream(), others)
+                .filter(service -> !service.getPendingDelete() && !leaving.contains(service.getId()))
+                .map(Names::of)
+                .distinct()
+                .sorted()
+                .toList();
         if (!users.isEmpty()) {
             var named = (users.size() == 1 ? "service " : "services ") + String.join(", ", users);
             throw ControlFailure.precondition(
@@ -273,10 +263,6 @@ public final class Networks {
                             ? "ingress network cannot be removed because " + named + " depends on it"
                             : "network " + Names.of(network) + " is in use by " + named);
         }
-    }
-
-    private static boolean stays(Service service, Set<String> leaving) {
-        return !service.getPendingDelete() && !leaving.contains(service.getId());
     }
 
     public static boolean needsIngress(ServiceSpec spec) {

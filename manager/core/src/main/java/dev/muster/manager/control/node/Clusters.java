@@ -56,18 +56,14 @@ public final class Clusters {
 
     public GetClusterResponse get(GetClusterRequest request) {
         var cluster = Lookup.cluster(transactions.read());
-        if (request.getWithoutTokens()) {
-            return GetClusterResponse.newBuilder()
-                    .setCluster(Redaction.shown(cluster))
-                    .build();
+        var response = GetClusterResponse.newBuilder().setCluster(Redaction.shown(cluster));
+        if (!request.getWithoutTokens()) {
+            var root = cluster.getRootCa();
+            var digest = TrustRoots.read(root.getCertificatePem().toByteArray()).digest();
+            response.setWorkerToken(new JoinToken(digest, root.getWorkerTokenSecret()).text())
+                    .setManagerToken(new JoinToken(digest, root.getManagerTokenSecret()).text());
         }
-        var root = cluster.getRootCa();
-        var digest = TrustRoots.read(root.getCertificatePem().toByteArray()).digest();
-        return GetClusterResponse.newBuilder()
-                .setCluster(Redaction.shown(cluster))
-                .setWorkerToken(new JoinToken(digest, root.getWorkerTokenSecret()).text())
-                .setManagerToken(new JoinToken(digest, root.getManagerTokenSecret()).text())
-                .build();
+        return response.build();
     }
 
     public GetUnlockKeyResponse unlockKey(GetUnlockKeyRequest request) {

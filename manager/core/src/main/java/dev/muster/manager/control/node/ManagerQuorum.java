@@ -12,14 +12,11 @@ final class ManagerQuorum {
     private ManagerQuorum() {}
 
     /**
-     * Throws an error for the user if the node must not get this role now.
+     * Throws an error for the user if the node must not be demoted now.
      *
      * @return the other managers that make the change safe: it must not happen if one of them has changed meanwhile
      */
-    static List<Node> requireChange(ClusterState state, Node node, NodeRole wanted) {
-        if (wanted == NodeRole.ROLE_MANAGER) {
-            return List.of();
-        }
+    static List<Node> requireDemotion(ClusterState state, Node node) {
         var left = state.nodes().values().stream()
                 .filter(one -> one.getSpec().getRole() == NodeRole.ROLE_MANAGER
                         && !one.getId().equals(node.getId()))

@@ -111,12 +111,10 @@ public final class Nodes {
         var written = transactions.write("UpdateNode", Node.class, (state, changes) -> {
             var node = Lookup.node(state, request.getId());
             VersionCheck.require(request.getVersion(), node.getMeta(), node.getSpecChangedAfter());
-            if (request.getSpec().getRole() != node.getSpec().getRole()) {
-                ManagerQuorum.requireChange(state, node, request.getSpec().getRole())
-                        .forEach(changes::require);
-                if (request.getSpec().getRole() == NodeRole.ROLE_WORKER) {
-                    Copies.requireOthers(state, node.getId()).forEach(changes::require);
-                }
+            if (request.getSpec().getRole() == NodeRole.ROLE_WORKER
+                    && node.getSpec().getRole() != NodeRole.ROLE_WORKER) {
+                ManagerQuorum.requireDemotion(state, node).forEach(changes::require);
+                Copies.requireOthers(state, node.getId()).forEach(changes::require);
             }
             var changed = node.toBuilder()
                     .setDrainedAfter(NodeEligibility.isDrained(node) ? node.getDrainedAfter() : state.version())

@@ -12,13 +12,12 @@ import dev.muster.api.Task;
 import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.api.text.LetterCase;
 import dev.muster.manager.state.ClusterState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,11 +32,7 @@ public final class Lookup {
     }
 
     public static Service service(ClusterState state, String reference) {
-        return required(
-                "service",
-                reference,
-                candidates(
-                        state.services(), reference, s -> !s.getPendingDelete(), () -> state.serviceNamed(reference)));
+        return find("service", state.services(), reference, s -> !s.getPendingDelete(), state::serviceNamed);
     }
 
     public static Network network(ClusterState state, String reference) {
@@ -45,30 +40,20 @@ public final class Lookup {
         if (predefined.isPresent()) {
             return predefined.get().network();
         }
-        return required(
-                "network",
-                reference,
-                candidates(
-                        state.networks(), reference, n -> !n.getPendingDelete(), () -> state.networkNamed(reference)));
+        return find("network", state.networks(), reference, n -> !n.getPendingDelete(), state::networkNamed);
     }
 
     public static Secret secret(ClusterState state, String reference) {
-        return required(
-                "secret",
-                reference,
-                candidates(state.secrets(), reference, s -> true, () -> state.secretNamed(reference)));
+        return find("secret", state.secrets(), reference, s -> true, state::secretNamed);
     }
 
     public static Config config(ClusterState state, String reference) {
-        return required(
-                "config",
-                reference,
-                candidates(state.configs(), reference, c -> true, () -> state.configNamed(reference)));
+        return find("config", state.configs(), reference, c -> true, state::configNamed);
     }
 
     /** Tasks have no names of their own. */
     public static Task task(ClusterState state, String reference) {
-        return required("task", reference, candidates(state.tasks(), reference, t -> true, Optional::empty));
+        return find("task", state.tasks(), reference, t -> true, _ -> Optional.empty());
     }
 
     /** Finds a node by id, host name (which need not be unique) or id prefix. */
@@ -143,29 +128,26 @@ public final class Lookup {
         });
     }
 
-    private static <T> List<T> candidates(
-            SortedMap<String, T> objects, String reference, Predicate<T> there, Supplier<Optional<T>> named) {
+    private static <T> T find(
+            String kind,
+            SortedMap<String, T> objects,
+            String reference,
+            Predicate<T> there,
+            Function<String, Optional<T>> named) {
         var exact = objects.get(reference);
         if (exact != null && there.test(exact)) {
-            return List.of(exact);
+            return exact;
         }
         if (reference.isEmpty()) {
-            return List.of();
+            throw ControlFailure.notFound(kind, reference);
         }
-        return named.get().map(List::of).orElseGet(() -> prefixed(objects, reference, there));
+        return named.apply(reference).orElseGet(() -> required(kind, reference, prefixed(objects, reference, there)));
     }
 
     private static <T> List<T> prefixed(SortedMap<String, T> objects, String prefix, Predicate<T> there) {
-        var found = new ArrayList<T>();
-        if (prefix.isEmpty()) {
-            return found;
-        }
-        for (var object : withPrefix(objects, prefix)) {
-            if (there.test(object)) {
-                found.add(object);
-            }
-        }
-        return found;
+        return prefix.isEmpty()
+                ? List.of()
+                : withPrefix(objects, prefix).stream().filter(there).toList();
     }
 
     /** The objects whose ids begin with the prefix, by id. */

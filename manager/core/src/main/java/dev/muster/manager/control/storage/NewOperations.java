@@ -284,7 +284,7 @@ final class NewOperations {
     void requireTarget() {
         if (!Lookup.cluster(state).hasBackupTarget()) {
             throw ControlFailure.precondition(
-                    "the cluster has no backup target. To set one: muster backup target" + " ADDRESS");
+                    "the cluster has no backup target. To set one: muster backup target ADDRESS");
         }
     }
 

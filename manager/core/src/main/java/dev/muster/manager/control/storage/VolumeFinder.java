@@ -40,7 +40,7 @@ final class VolumeFinder {
         return Optional.ofNullable(state.volumes().get(id))
                 .orElseThrow(() -> new ControlFailure(
                         RpcCode.NOT_FOUND,
-                        "volume " + id + " is not known: `muster volume status` lists the known" + " volumes"));
+                        "volume " + id + " is not known: `muster volume status` lists the known volumes"));
     }
 
     /** The record of the volume. If its host has joined again, a volume without a record is found too. */

@@ -15,7 +15,6 @@ import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
@@ -81,8 +80,7 @@ public final class Audit {
         var filters = Filters.of(request.getFiltersList(), FILTERS);
         var since = Timestamps.instant(request.getSince());
         long limit = request.getLimit() == 0 ? Long.MAX_VALUE : Integer.toUnsignedLong(request.getLimit());
-        var entries = new ArrayList<>(transactions.read().audit().values());
-        Collections.reverse(entries);
+        var entries = new ArrayList<>(transactions.read().audit().values()).reversed();
         var response = ListAuditResponse.newBuilder();
         entries.stream()
                 .filter(entry ->

@@ -85,8 +85,8 @@ public final class SharedDashboard {
     private void change(String origin, UnaryOperator<DashboardState> change) {
         transactions.commit(origin, (state, changes) -> {
             Cluster cluster = state.cluster()
-                    .orElseThrow(() ->
-                            ControlFailure.unavailable("this manager has not loaded the cluster's state" + " yet"));
+                    .orElseThrow(
+                            () -> ControlFailure.unavailable("this manager has not loaded the cluster's state yet"));
             DashboardState next = change.apply(cluster.getDashboard());
             if (!next.equals(cluster.getDashboard())) {
                 changes.update(cluster.toBuilder().setDashboard(next).build());

@@ -127,7 +127,7 @@ public final class Users {
     static UserRole role(String word) {
         return UserRole.of(word)
                 .orElseThrow(() -> ControlFailure.invalid("invalid role '" + word
-                        + "': valid roles are viewer, responder, deployer, operator and" + " admin"));
+                        + "': valid roles are viewer, responder, deployer, operator and admin"));
     }
 
     PasswordHash kept(String password) {

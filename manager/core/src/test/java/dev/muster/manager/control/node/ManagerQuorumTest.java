@@ -56,7 +56,7 @@ class ManagerQuorumTest {
 
         String answer = "";
         try {
-            ManagerQuorum.requireChange(state, state.node(demoted).orElseThrow(), NodeRole.ROLE_WORKER);
+            ManagerQuorum.requireDemotion(state, state.node(demoted).orElseThrow());
         } catch (ControlFailure e) {
             answer = e.text();
         }
