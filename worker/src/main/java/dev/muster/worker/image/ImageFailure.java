@@ -41,9 +41,7 @@ public final class ImageFailure extends RuntimeException {
     private boolean loginTried;
 
     public ImageFailure(Kind kind, String message) {
-        super(message);
-        this.kind = kind;
-        this.pause = Duration.ZERO;
+        this(kind, message, null);
     }
 
     public ImageFailure(Kind kind, String message, @Nullable Throwable cause) {

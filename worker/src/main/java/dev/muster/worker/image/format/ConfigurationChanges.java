@@ -93,14 +93,9 @@ public final class ConfigurationChanges {
     }
 
     private void variable(String name, String value) {
-        var before = config.withArray("/Env");
-        var after = JSON.createArrayNode();
-        before.forEach(each -> {
-            if (!each.asText().startsWith(name + "=")) {
-                after.add(each);
-            }
-        });
-        config.set("Env", after.add(name + "=" + value));
+        config.withArray("/Env")
+                .removeIf(each -> each.asText().startsWith(name + "="))
+                .add(name + "=" + value);
     }
 
     private void expose(String instruction, String port) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import dev.muster.api.Digests;
+import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.container.ExposedPorts;
 import dev.muster.api.text.JsonValue;
@@ -185,18 +186,11 @@ public final class ImageDocuments {
 
     private static Optional<Duration> duration(JsonNode json) {
         long nanos = json.asLong();
-        return nanos == 0
-                ? Optional.empty()
-                : Optional.of(Duration.newBuilder()
-                        .setSeconds(nanos / 1_000_000_000)
-                        .setNanos((int) (nanos % 1_000_000_000))
-                        .build());
+        return nanos == 0 ? Optional.empty() : Optional.of(Durations.of(java.time.Duration.ofNanos(nanos)));
     }
 
     private static List<String> strings(JsonNode json) {
-        List<String> result = new ArrayList<>();
-        json.forEach(each -> result.add(each.asText()));
-        return result;
+        return json.valueStream().map(JsonNode::asText).toList();
     }
 
     private static Set<String> names(JsonNode json) {

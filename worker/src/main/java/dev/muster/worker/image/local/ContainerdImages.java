@@ -1,6 +1,5 @@
 package dev.muster.worker.image.local;
 
-import dev.muster.api.Digests;
 import dev.muster.api.image.ImageReference;
 import dev.muster.blob.BlobStore;
 import dev.muster.containerd.images.Image;
@@ -14,7 +13,6 @@ import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.image.StandbyImages;
 import dev.muster.worker.image.archive.Upload;
 import dev.muster.worker.image.format.Document;
-import dev.muster.worker.image.format.ImageDocuments.Configuration;
 import dev.muster.worker.image.format.NodePlatform;
 import dev.muster.worker.image.format.StoredImage;
 import dev.muster.worker.image.pull.BlobLinks;
@@ -41,7 +39,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -277,7 +274,7 @@ public final class ContainerdImages implements ImageService {
         }
         return store.image(digest.get(), node)
                 .filter(image -> layers.has(image.chainId()))
-                .map(image -> known.remember(handle(ref, digest.get(), image.configuration())));
+                .map(image -> known.remember(handle(ref, image)));
     }
 
     private boolean present(ImageHandle image) {
@@ -293,10 +290,13 @@ public final class ContainerdImages implements ImageService {
     }
 
     /** The name omits the tag: the digest identifies the image, and the same content needs only one record. */
-    private static ImageHandle handle(ImageReference ref, String digest, Configuration configuration) {
-        List<String> diffIds = configuration.diffIds();
+    private static ImageHandle handle(ImageReference ref, StoredImage image) {
+        String digest = image.top().digest();
         return new ImageHandle(
-                ref.name() + "@" + digest, digest, Digests.chainId(diffIds, diffIds.size()), configuration.config());
+                ref.name() + "@" + digest,
+                digest,
+                image.chainId(),
+                image.configuration().config());
     }
 
     /** The cache gives way to a pull that needs its space. */
@@ -316,8 +316,7 @@ public final class ContainerdImages implements ImageService {
         ImageReference ref = source.pinned();
         String lease = records.openLease();
         try {
-            StoredImage taken = transfer(source, lease, progress);
-            return handle(ref, taken.top().digest(), taken.configuration());
+            return handle(ref, transfer(source, lease, progress));
         } catch (IOException e) {
             throw new ImageFailure(Kind.LOCAL, "image " + ref.familiar() + " cannot be stored: " + e.getMessage(), e);
         } catch (ImageFailure e) {

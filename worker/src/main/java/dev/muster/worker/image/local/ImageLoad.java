@@ -18,20 +18,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Loads images from archives that clients send. Thread-safe. */
-final class ImageLoad {
-
+/**
+ * Loads images from archives that clients send. Thread-safe.
+ *
+ * @param directory for incoming archives
+ */
+record ImageLoad(ImageParts parts, Path directory) {
     /** The repository for images without a name. Users never see it. */
     static final String UNNAMED = "localhost/unnamed";
-
-    private final ImageParts parts;
-    private final Path directory;
-
-    /** @param directory for incoming archives */
-    ImageLoad(ImageParts parts, Path directory) {
-        this.parts = parts;
-        this.directory = directory;
-    }
 
     /**
      * Loads all images of an archive.
@@ -85,7 +79,7 @@ final class ImageLoad {
         for (ImageReference name : names) {
             parts.records().create(name.name() + "@" + digest, image.target());
             parts.records().hold(ImageFinder.name(name), image.target(), true);
-            parts.records().remove(UNNAMED + "@" + digest, false);
+            parts.records().remove(UNNAMED + "@" + digest);
         }
     }
 }

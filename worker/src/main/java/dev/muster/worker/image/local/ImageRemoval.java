@@ -12,18 +12,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Removes names from images, and removes images that have no name left. Thread-safe. */
-final class ImageRemoval {
-
-    private final ImageParts parts;
-    private final Supplier<Set<String>> inUse;
-
-    /** @param inUse names, with digest, of the images that containers and tasks of this node need */
-    ImageRemoval(ImageParts parts, Supplier<Set<String>> inUse) {
-        this.parts = parts;
-        this.inUse = inUse;
-    }
-
+/**
+ * Removes names from images, and removes images that have no name left. Thread-safe.
+ *
+ * @param inUse names, with digest, of the images that containers and tasks of this node need
+ */
+record ImageRemoval(ImageParts parts, Supplier<Set<String>> inUse) {
     /**
      * Removes a name, and the image with its last name. Given an id, removes the image with all its names.
      *
@@ -42,13 +36,15 @@ final class ImageRemoval {
         if (found.name().isPresent() && !others.isEmpty()) {
             return untag(names, found.name().get());
         }
-        if (found.name().isEmpty() && !force && repositories(others).size() > 1) {
+        if (found.name().isEmpty()
+                && !force
+                && others.stream().map(ImageRemoval::repository).distinct().count() > 1) {
             throw new ImageFailure(
                     Kind.IN_USE,
                     "conflict: unable to delete " + text
                             + " (must be forced) - image is referenced in multiple repositories");
         }
-        if (inUse().contains(found.digest())) {
+        if (digestsInUse().contains(found.digest())) {
             throw new ImageFailure(
                     Kind.IN_USE,
                     "conflict: unable to remove " + text + " (cannot be forced) - a container or a task of this node"
@@ -59,7 +55,7 @@ final class ImageRemoval {
         return removed;
     }
 
-    private Set<String> inUse() {
+    private Set<String> digestsInUse() {
         Set<String> digests = new TreeSet<>();
         inUse.get().forEach(name -> digests.add(name.substring(name.indexOf('@') + 1)));
         return digests;
@@ -69,19 +65,13 @@ final class ImageRemoval {
         return name.indexOf('@') >= 0;
     }
 
-    private static Set<String> repositories(List<String> names) {
-        Set<String> repositories = new TreeSet<>();
-        names.forEach(name -> repositories.add(repository(name)));
-        return repositories;
-    }
-
     private static String repository(String name) {
         return name.substring(0, isDigest(name) ? name.indexOf('@') : name.lastIndexOf(':'));
     }
 
     /** The name with the digest is removed with the last tag of its repository. */
     private RemovedImages untag(List<Image> names, String name) {
-        parts.records().remove(name, false);
+        parts.records().remove(name);
         long left = names.stream()
                 .filter(image -> !image.getName().equals(name)
                         && !isDigest(image.getName())
@@ -91,7 +81,7 @@ final class ImageRemoval {
             names.stream()
                     .map(Image::getName)
                     .filter(other -> isDigest(other) && repository(other).equals(repository(name)))
-                    .forEach(other -> parts.records().remove(other, false));
+                    .forEach(other -> parts.records().remove(other));
         }
         return new RemovedImages(List.of(ImageReference.familiar(name)), List.of());
     }
@@ -100,7 +90,7 @@ final class ImageRemoval {
         String digest = names.getFirst().getTarget().getDigest();
         List<String> untagged = new ArrayList<>();
         for (Image name : names) {
-            parts.records().remove(name.getName(), false);
+            parts.records().remove(name.getName());
             if (!name.getName().startsWith(ImageLoad.UNNAMED + "@")) {
                 untagged.add(ImageReference.familiar(name.getName()));
             }
@@ -111,7 +101,7 @@ final class ImageRemoval {
 
     /** Removes all unused images that {@code which} accepts. */
     RemovedImages prune(List<UserImage> images, Predicate<UserImage> which) {
-        Set<String> needed = inUse();
+        Set<String> needed = digestsInUse();
         List<Image> all = parts.records().all();
         List<String> untagged = new ArrayList<>();
         List<String> deleted = new ArrayList<>();

@@ -19,29 +19,14 @@ import java.util.Map;
  * Downloads one layer's blob from a registry into containerd's store. Resumes a broken download a few times, and aborts
  * a connection that has stalled.
  */
-final class LayerDownload {
-
+record LayerDownload(
+        ContentStore store, RegistryRepository registry, Descriptor layer, String lease, PullProgress progress) {
     private static final int ATTEMPTS = 5;
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(300), Duration.ofSeconds(5));
     private static final Duration STALL_LIMIT = Duration.ofSeconds(45);
 
     /** Less than a modem transfers in that time. A registry that is slower is broken or delays the task on purpose. */
     private static final long STALL_BYTES = 16 << 10;
-
-    private final ContentStore store;
-    private final RegistryRepository registry;
-    private final Descriptor layer;
-    private final String lease;
-    private final PullProgress progress;
-
-    LayerDownload(
-            ContentStore store, RegistryRepository registry, Descriptor layer, String lease, PullProgress progress) {
-        this.store = store;
-        this.registry = registry;
-        this.layer = layer;
-        this.lease = lease;
-        this.progress = progress;
-    }
 
     void run() throws InterruptedException {
         for (int attempt = 1; ; attempt++) {

@@ -6,9 +6,7 @@ import dev.muster.worker.image.ImageFailure;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +27,8 @@ final class ProxyVariables {
     private final Map<String, ProxyAddress> byScheme;
     private final List<Predicate<Target>> direct;
 
-    /** The destination of a request. If the host is an IP address, {@code address} has its bytes. */
-    private record Target(String host, int port, Optional<byte[]> address) {}
+    /** The destination of a request. {@code address} is present if the host is an IP address. */
+    private record Target(String host, int port, Optional<InetAddress> address) {}
 
     /**
      * One proxy.
@@ -110,11 +108,9 @@ final class ProxyVariables {
         if (host.isEmpty()) {
             return Optional.empty();
         }
-        Optional<byte[]> address = address(host);
+        Optional<InetAddress> address = address(host);
         if (address.isPresent()) {
-            return Optional.of(samePort.and(target -> target.address()
-                    .filter(each -> Arrays.equals(each, address.get()))
-                    .isPresent()));
+            return Optional.of(samePort.and(target -> target.address().equals(address)));
         }
         String bare = host.startsWith("*.") ? host.substring(1) : host;
         String suffix = bare.startsWith(".") ? bare : "." + bare;
@@ -123,13 +119,13 @@ final class ProxyVariables {
     }
 
     private static Optional<Predicate<Target>> network(String base, String length) {
-        Optional<byte[]> network = address(base);
+        Optional<InetAddress> network = address(base);
         if (network.isEmpty() || !length.matches("\\d{1,3}")) {
             return Optional.empty();
         }
         int bits = Integer.parseInt(length);
         return Optional.of(target -> target.address()
-                .filter(each -> within(each, network.get(), bits))
+                .filter(each -> within(each.getAddress(), network.get().getAddress(), bits))
                 .isPresent());
     }
 
@@ -147,10 +143,10 @@ final class ProxyVariables {
     }
 
     /** Parses an IP address; host names are not resolved. */
-    private static Optional<byte[]> address(String host) {
+    private static Optional<InetAddress> address(String host) {
         String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         try {
-            return Optional.of(InetAddress.ofLiteral(bare).getAddress());
+            return Optional.of(InetAddress.ofLiteral(bare));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -167,7 +163,7 @@ final class ProxyVariables {
         int port = uri.getPort() >= 0 ? uri.getPort() : scheme.equals("https") ? HTTPS_PORT : HTTP_PORT;
         Target target = new Target(host, port, address(host));
         boolean local = host.equals("localhost")
-                || target.address().filter(ProxyVariables::loopback).isPresent();
+                || target.address().filter(InetAddress::isLoopbackAddress).isPresent();
         if (local || direct.stream().anyMatch(each -> each.test(target))) {
             return Optional.empty();
         }
@@ -179,13 +175,5 @@ final class ProxyVariables {
                             + " http://USER:PASSWORD@HOST:PORT. HTTPS and SOCKS proxies are not supported");
         }
         return Optional.of(proxy);
-    }
-
-    private static boolean loopback(byte[] address) {
-        try {
-            return InetAddress.getByAddress(address).isLoopbackAddress();
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of " + address.length + " bytes", e);
-        }
     }
 }

@@ -291,9 +291,7 @@ public final class RegistryHosts {
         if (node.isTextual()) {
             return List.of(node.asText());
         }
-        List<String> result = new ArrayList<>();
-        node.forEach(each -> result.add(each.asText()));
-        return result;
+        return node.valueStream().map(JsonNode::asText).toList();
     }
 
     private static ImageFailure wrong(Path file, String what) {

@@ -37,8 +37,7 @@ final class RegistryPauses {
 
     /** The pause that currently applies. */
     synchronized Optional<Pause> current(String who) {
-        return Optional.ofNullable(pauses.get(who))
-                .filter(each -> !left(each).isNegative() && !left(each).isZero());
+        return Optional.ofNullable(pauses.get(who)).filter(each -> left(each).isPositive());
     }
 
     Duration left(Pause pause) {
@@ -49,12 +48,9 @@ final class RegistryPauses {
     synchronized Pause begin(String who, RegistryBusy refusal) {
         Pause before = pauses.get(who);
         Duration last = before == null ? Duration.ZERO : before.length();
-        Duration own = before != null && current(who).isPresent()
-                ? Durations.min(last, LAST)
-                : new Backoff(FIRST, LAST).next(last);
+        Duration own = current(who).isPresent() ? Durations.min(last, LAST) : new Backoff(FIRST, LAST).next(last);
         Duration requested = refusal.retryAfter().orElse(Duration.ZERO);
-        Duration length = requested.compareTo(own) > 0 ? requested : own;
-        length = length.compareTo(LIMIT) > 0 ? LIMIT : length;
+        Duration length = Durations.min(requested.compareTo(own) > 0 ? requested : own, LIMIT);
         Pause pause = new Pause(String.valueOf(refusal.getMessage()), length, nanos.getAsLong() + length.toNanos());
         pauses.put(who, pause);
         if (pauses.size() > KNOWN_LIMIT) {

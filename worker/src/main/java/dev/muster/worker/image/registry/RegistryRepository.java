@@ -98,7 +98,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
 
     private Document get(RegistrySession session, String reference) throws IOException, InterruptedException {
         HttpResponse<InputStream> response = session.send("GET", "manifests/" + reference, Map.of("Accept", ACCEPT));
-        requireOk(session, response);
+        require(session, response, 200);
         byte[] bytes;
         try (InputStream body = response.body()) {
             bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
@@ -122,7 +122,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     public List<String> tags() throws InterruptedException {
         return ask(Capability.RESOLVE, "tags", session -> {
             HttpResponse<InputStream> response = session.send("GET", "tags/list", Map.of());
-            requireOk(session, response);
+            require(session, response, 200);
             try (InputStream body = response.body()) {
                 byte[] bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
                 if (bytes.length > MANIFEST_LIMIT_BYTES
@@ -175,12 +175,8 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
         if (response.statusCode() == 206) {
             return new BlobStream(response.body(), offset);
         }
-        requireOk(session, response);
-        return new BlobStream(response.body(), 0);
-    }
-
-    private void requireOk(RegistrySession session, HttpResponse<InputStream> response) {
         require(session, response, 200);
+        return new BlobStream(response.body(), 0);
     }
 
     /** Fails with the registry's error message unless the response has this status. */

@@ -4,10 +4,10 @@ import dev.muster.dial.HostAuthorities;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.registry.RegistryEndpoint.ClientKey;
 import dev.muster.worker.image.registry.RegistryEndpoint.TlsSettings;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,15 +15,12 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -52,7 +49,8 @@ final class RegistryTls {
 
     private static TrustManager[] trust(TlsSettings settings) throws GeneralSecurityException, IOException {
         if (settings.skipVerify()) {
-            return new TrustManager[] {new TrustEverything()};
+            // This also skips the host name check, because Netty returns an extended trust manager.
+            return InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
         }
         List<Certificate> configured = new ArrayList<>();
         for (Path file : settings.authorities()) {
@@ -66,7 +64,8 @@ final class RegistryTls {
         if (keys.isEmpty()) {
             return null;
         }
-        KeyStore store = emptyStore();
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
         char[] password = new char[0];
         for (ClientKey each : keys) {
             PrivateKey key = privateKey(each.key().orElse(each.certificate()));
@@ -79,12 +78,6 @@ final class RegistryTls {
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, password);
         return factory.getKeyManagers();
-    }
-
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        return store;
     }
 
     private static List<Certificate> certificates(Path file) throws GeneralSecurityException, IOException {
@@ -107,31 +100,5 @@ final class RegistryTls {
             }
         }
         throw new IOException("no private key without passphrase in " + file);
-    }
-
-    /** For skip_verify. It also skips the host name check, which is the job of an extended trust manager. */
-    private static final class TrustEverything extends X509ExtendedTrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {}
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {}
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
     }
 }

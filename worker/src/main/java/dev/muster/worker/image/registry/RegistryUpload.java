@@ -15,15 +15,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Puts the parts of an image into a repository (OCI distribution specification, "Pushing"). Thread safe. */
-public final class RegistryUpload {
-
+public record RegistryUpload(RegistryRepository repository) {
     private static final Map<String, String> BLOB = Map.of("Content-Type", "application/octet-stream");
-
-    private final RegistryRepository repository;
-
-    public RegistryUpload(RegistryRepository repository) {
-        this.repository = repository;
-    }
 
     public boolean has(String digest) throws InterruptedException {
         return repository.ask(Capability.PUSH, "blob " + digest, session -> {

@@ -15,7 +15,6 @@ import dev.muster.worker.image.registry.RegistrySession;
 import dev.muster.worker.image.registry.ShortResponse;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,9 +161,7 @@ final class SignatureSearch {
     }
 
     private static List<JsonNode> newestFirst(JsonNode list) {
-        var entries = new ArrayList<JsonNode>();
-        list.forEach(entries::add);
-        return entries.reversed();
+        return list.valueStream().toList().reversed();
     }
 
     private void verify(CosignFormats.Claim claim) {

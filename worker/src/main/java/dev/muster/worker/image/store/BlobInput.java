@@ -55,14 +55,12 @@ final class BlobInput extends InputStream {
         byte[] fetched = new byte[wanted];
         int filled = 0;
         try {
-            var answers = client.call(
-                    "read blob " + digest,
-                    () -> client.content()
-                            .read(ReadContentRequest.newBuilder()
-                                    .setDigest(digest)
-                                    .setOffset(next)
-                                    .setSize(wanted)
-                                    .build()));
+            var request = ReadContentRequest.newBuilder()
+                    .setDigest(digest)
+                    .setOffset(next)
+                    .setSize(wanted);
+            var answers =
+                    client.call("read blob " + digest, () -> client.content().read(request.build()));
             while (client.call("read blob " + digest, answers::hasNext)) {
                 var data = answers.next().getData();
                 if (data.size() > wanted - filled) {

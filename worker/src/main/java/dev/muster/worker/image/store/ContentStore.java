@@ -87,13 +87,10 @@ public final class ContentStore {
     void label(String digest, Map<String, String> labels) {
         FieldMask.Builder mask = FieldMask.newBuilder();
         labels.keySet().forEach(each -> mask.addPaths("labels." + each));
-        client.call(
-                "label blob " + digest,
-                () -> client.content()
-                        .update(UpdateRequest.newBuilder()
-                                .setInfo(Info.newBuilder().setDigest(digest).putAllLabels(labels))
-                                .setUpdateMask(mask)
-                                .build()));
+        var request = UpdateRequest.newBuilder()
+                .setInfo(Info.newBuilder().setDigest(digest).putAllLabels(labels))
+                .setUpdateMask(mask);
+        client.call("label blob " + digest, () -> client.content().update(request.build()));
     }
 
     /** Reads a node's image by its digest; empty if some of its documents are missing. */
@@ -152,12 +149,8 @@ public final class ContentStore {
 
     /** Discards a partly written blob, so that the next attempt starts from the beginning. */
     private void abort(String digest) {
-        client.callUnlessGone(
-                "drop blob " + digest,
-                () -> client.content()
-                        .abort(AbortRequest.newBuilder()
-                                .setRef(REF_PREFIX + digest)
-                                .build()));
+        var request = AbortRequest.newBuilder().setRef(REF_PREFIX + digest);
+        client.callUnlessGone("drop blob " + digest, () -> client.content().abort(request.build()));
     }
 
     /** Writes one blob. containerd answers each request, and few are unanswered, so the stream needs no other flow control. */

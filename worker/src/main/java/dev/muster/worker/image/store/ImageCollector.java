@@ -13,16 +13,9 @@ import java.util.Set;
  * Removes images that no container uses, that no user has named, and that have not been requested for a while;
  * containerd's garbage collector then frees their layers. One pass per call; no thread of its own.
  */
-public final class ImageCollector {
-
+public record ImageCollector(ImageRecords records) {
     /** Limits one pass, so that it never keeps the disk busy for long. */
     private static final int REMOVALS_PER_PASS = 50;
-
-    private final ImageRecords records;
-
-    public ImageCollector(ImageRecords records) {
-        this.records = records;
-    }
 
     /**
      * Makes one pass.
@@ -46,7 +39,7 @@ public final class ImageCollector {
             boolean unused = !needed.contains(each.getTarget().getDigest())
                     && lastUse(each).isBefore(before);
             if (unused && removed.size() < REMOVALS_PER_PASS) {
-                records.remove(each.getName(), false);
+                records.remove(each.getName());
                 removed.add(each.getName());
             }
         }

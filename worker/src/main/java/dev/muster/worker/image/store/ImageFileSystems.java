@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -93,12 +92,8 @@ public final class ImageFileSystems {
 
     /** Links are resolved as in the image's containers, so they never lead out of the image. */
     private static boolean copyFrom(Path root, String path, Path destination) throws IOException {
-        Optional<HeldPath> found = HeldPath.inRoot(root, path);
-        if (found.isEmpty()) {
-            return false;
-        }
-        try (HeldPath source = found.get()) {
-            if (!Files.isDirectory(source.path())) {
+        try (HeldPath source = HeldPath.inRoot(root, path).orElse(null)) {
+            if (source == null || !Files.isDirectory(source.path())) {
                 return false;
             }
             copy(source.path(), destination);

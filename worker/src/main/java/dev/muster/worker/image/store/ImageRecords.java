@@ -64,15 +64,10 @@ public final class ImageRecords {
 
     public String openLease() {
         String id = "muster-pull-" + HexFormat.of().toHexDigits(random.nextLong());
-        client.call(
-                "open a lease",
-                () -> client.leases()
-                        .create(CreateRequest.newBuilder()
-                                .setId(id)
-                                .putLabels(
-                                        "containerd.io/gc.expire",
-                                        now().plus(LEASE).toString())
-                                .build()));
+        var request = CreateRequest.newBuilder()
+                .setId(id)
+                .putLabels("containerd.io/gc.expire", now().plus(LEASE).toString());
+        client.call("open a lease", () -> client.leases().create(request.build()));
         return id;
     }
 
@@ -82,10 +77,8 @@ public final class ImageRecords {
     public void closeLease(String id) {
         boolean interrupted = Thread.interrupted();
         try {
-            client.callUnlessGone(
-                    "close a lease",
-                    () -> client.leases()
-                            .delete(DeleteRequest.newBuilder().setId(id).build()));
+            var request = DeleteRequest.newBuilder().setId(id);
+            client.callUnlessGone("close a lease", () -> client.leases().delete(request.build()));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -180,23 +173,14 @@ public final class ImageRecords {
         more.keySet().forEach(label -> labels.addPaths("labels." + label));
         Image image = named.putAllLabels(more).build();
         try {
-            client.call(
-                    "name image " + name,
-                    () -> client.images()
-                            .create(CreateImageRequest.newBuilder()
-                                    .setImage(image)
-                                    .build()));
+            var request = CreateImageRequest.newBuilder().setImage(image);
+            client.call("name image " + name, () -> client.images().create(request.build()));
         } catch (RuntimeFailure e) {
             if (e.kind() != RuntimeFailure.Kind.ALREADY_EXISTS) {
                 throw e;
             }
-            client.call(
-                    "name image " + name,
-                    () -> client.images()
-                            .update(UpdateImageRequest.newBuilder()
-                                    .setImage(image)
-                                    .setUpdateMask(labels)
-                                    .build()));
+            var request = UpdateImageRequest.newBuilder().setImage(image).setUpdateMask(labels);
+            client.call("name image " + name, () -> client.images().update(request.build()));
         }
     }
 
@@ -212,13 +196,10 @@ public final class ImageRecords {
                 .setTarget(Descriptor.getDefaultInstance())
                 .putLabels(label, value)
                 .build();
-        client.callUnlessGone(
-                "label image " + name,
-                () -> client.images()
-                        .update(UpdateImageRequest.newBuilder()
-                                .setImage(image)
-                                .setUpdateMask(FieldMask.newBuilder().addPaths("labels." + label))
-                                .build()));
+        var request = UpdateImageRequest.newBuilder()
+                .setImage(image)
+                .setUpdateMask(FieldMask.newBuilder().addPaths("labels." + label));
+        client.callUnlessGone("label image " + name, () -> client.images().update(request.build()));
     }
 
     public List<Image> all() {
@@ -238,24 +219,13 @@ public final class ImageRecords {
 
     /** Runs garbage collection and waits for it. In containerd, this is done by ending a lease with "sync". */
     public void collectNow() {
-        String lease = openLease();
-        client.callUnlessGone(
-                "collect garbage",
-                () -> client.leases()
-                        .delete(DeleteRequest.newBuilder()
-                                .setId(lease)
-                                .setSync(true)
-                                .build()));
+        var request = DeleteRequest.newBuilder().setId(openLease()).setSync(true);
+        client.callUnlessGone("collect garbage", () -> client.leases().delete(request.build()));
     }
 
-    /** Removes a record. With {@code collect}, waits until the image's data is removed from disk. */
-    public void remove(String name, boolean collect) {
-        client.callUnlessGone(
-                "remove image " + name,
-                () -> client.images()
-                        .delete(DeleteImageRequest.newBuilder()
-                                .setName(name)
-                                .setSync(collect)
-                                .build()));
+    /** Removes a record. The image's data stays on disk until the next garbage collection. */
+    public void remove(String name) {
+        var request = DeleteImageRequest.newBuilder().setName(name);
+        client.callUnlessGone("remove image " + name, () -> client.images().delete(request.build()));
     }
 }
