@@ -66,16 +66,11 @@ public final class CgroupFiles {
             return Files.exists(ROOT.resolve("memory/memory.memsw.limit_in_bytes"));
         }
         // The root has no such file; any child with the memory controller does.
-        try (DirectoryStream<Path> children = Files.newDirectoryStream(ROOT, Files::isDirectory)) {
-            for (Path child : children) {
-                if (Files.exists(child.resolve("memory.swap.max"))) {
-                    return true;
-                }
-            }
+        try (Stream<Path> children = Files.list(ROOT)) {
+            return children.anyMatch(child -> Files.exists(child.resolve("memory.swap.max")));
         } catch (IOException e) {
             return false;
         }
-        return false;
     }
 
     /** The directory of a cgroup in version 2. */
@@ -167,7 +162,6 @@ public final class CgroupFiles {
             }
         } catch (IOException | UncheckedIOException e) {
             // The cgroup is being removed: return the processes found so far.
-            return List.copyOf(result);
         }
         return List.copyOf(result);
     }

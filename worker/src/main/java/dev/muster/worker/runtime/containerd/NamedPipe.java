@@ -147,8 +147,8 @@ final class NamedPipe implements AutoCloseable {
     }
 
     private void openAndCloseBothSides() {
-        try (RandomAccessFile both = new RandomAccessFile(path.toFile(), "rw")) {
-            both.getFD();
+        try {
+            new RandomAccessFile(path.toFile(), "rw").close();
         } catch (IOException e) {
             noteLoss(e);
         }

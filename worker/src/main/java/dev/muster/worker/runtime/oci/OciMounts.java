@@ -92,26 +92,14 @@ final class OciMounts {
 
     /** Privileged containers may write to the kernel's file systems, unless their root is read-only. */
     private static Entry access(Entry entry, ContainerSpec spec) {
-        if (spec.getReadOnly()) {
-            return readOnly(entry);
-        }
-        return spec.getPrivileged()
-                ? new Entry(
-                        entry.target(),
-                        entry.type(),
-                        entry.source(),
-                        entry.options().stream()
-                                .filter(option -> !option.equals("ro"))
-                                .toList())
-                : entry;
-    }
-
-    private static Entry readOnly(Entry entry) {
-        if (NEVER_READ_ONLY.contains(entry.target()) || entry.options().contains("ro")) {
-            return entry;
-        }
         List<String> options = new ArrayList<>(entry.options());
-        options.add("ro");
+        if (spec.getReadOnly()) {
+            if (!NEVER_READ_ONLY.contains(entry.target()) && !options.contains("ro")) {
+                options.add("ro");
+            }
+        } else if (spec.getPrivileged()) {
+            options.remove("ro");
+        }
         return new Entry(entry.target(), entry.type(), entry.source(), options);
     }
 
@@ -170,14 +158,13 @@ final class OciMounts {
         Set<Propagation> wanted = new HashSet<>();
         for (ContainerMount mount : plan.mounts()) {
             if (mount instanceof ContainerMount.Bind bind) {
-                wanted.add(bind.propagation());
+                wanted.add(bind.propagation().ofOne());
             }
         }
-        if (wanted.contains(Propagation.SHARED) || wanted.contains(Propagation.RSHARED)) {
+        if (wanted.contains(Propagation.SHARED)) {
             return Optional.of("shared");
         }
-        boolean slave = wanted.contains(Propagation.SLAVE) || wanted.contains(Propagation.RSLAVE);
-        return slave ? Optional.of("rslave") : Optional.empty();
+        return wanted.contains(Propagation.SLAVE) ? Optional.of("rslave") : Optional.empty();
     }
 
     private static String normal(String target) {

@@ -91,25 +91,28 @@ public final class OciProcess {
     /** Defaults, then the image's variables, then the spec's. A name without "=" removes the variable. */
     public static List<String> environment(ContainerSpec spec, ImageConfig image, String hostname) {
         Map<String, String> result = new LinkedHashMap<>();
-        result.put("PATH", DEFAULT_PATH);
-        result.put("HOSTNAME", hostname);
+        setVariable(result, "PATH=" + DEFAULT_PATH);
+        setVariable(result, "HOSTNAME=" + hostname);
         if (spec.getTty()) {
-            result.put("TERM", "xterm");
+            setVariable(result, "TERM=xterm");
         }
         List<String> all = new ArrayList<>(image.env());
         all.addAll(spec.getEnvList());
         for (String entry : all) {
             refuse(ProcessRules.problemOfVariable(entry));
-            int equals = entry.indexOf('=');
-            if (equals < 0) {
-                result.remove(entry);
-            } else {
-                result.put(entry.substring(0, equals), entry.substring(equals + 1));
-            }
+            setVariable(result, entry);
         }
-        return result.entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue())
-                .toList();
+        return List.copyOf(result.values());
+    }
+
+    /** Stores {@code NAME=VALUE} under its name. A name alone removes the variable. */
+    static void setVariable(Map<String, String> environment, String entry) {
+        int equals = entry.indexOf('=');
+        if (equals < 0) {
+            environment.remove(entry);
+        } else {
+            environment.put(entry.substring(0, equals), entry);
+        }
     }
 
     private static String directory(ContainerSpec spec, ImageConfig image) {
@@ -126,7 +129,7 @@ public final class OciProcess {
         return wanted;
     }
 
-    private static void refuse(Optional<String> problem) {
+    static void refuse(Optional<String> problem) {
         problem.ifPresent(text -> {
             throw RuntimeFailure.invalid(text);
         });

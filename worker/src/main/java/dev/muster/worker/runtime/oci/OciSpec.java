@@ -143,24 +143,14 @@ public final class OciSpec {
         command.directory().ifPresent(directory -> process.put("cwd", directory));
         user.ifPresent(each -> process.set("user", OciProcess.user(each.with(deviceGroups))));
         Map<String, String> environment = new LinkedHashMap<>();
-        for (JsonNode each : process.path("env")) {
-            String entry = each.asText();
-            environment.put(entry.substring(0, entry.indexOf('=')), entry);
-        }
+        process.path("env").forEach(each -> OciProcess.setVariable(environment, each.asText()));
         if (defaultHome) {
             environment.remove("HOME");
         }
         if (command.terminal().isPresent()) {
             environment.putIfAbsent("TERM", "TERM=xterm");
         }
-        for (String entry : command.environment()) {
-            int equals = entry.indexOf('=');
-            if (equals < 0) {
-                environment.remove(entry);
-            } else {
-                environment.put(entry.substring(0, equals), entry);
-            }
-        }
+        command.environment().forEach(entry -> OciProcess.setVariable(environment, entry));
         // The container may have added its user to /etc/passwd since it started.
         if (user.isPresent() || defaultHome) {
             var runsAs =

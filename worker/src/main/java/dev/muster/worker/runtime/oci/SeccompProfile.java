@@ -118,7 +118,7 @@ final class SeccompProfile {
         JsonNode includes = rule.path("includes");
         JsonNode excludes = rule.path("excludes");
         List<String> architecture = List.of(host.architecture());
-        return (includes.path("caps").isEmpty() || containsAll(capabilities, includes.path("caps")))
+        return includes.path("caps").valueStream().map(JsonNode::asText).allMatch(capabilities::contains)
                 && (includes.path("arches").isEmpty() || containsAny(architecture, includes.path("arches")))
                 && (!includes.has("minKernel")
                         || atLeast(host, includes.get("minKernel").asText()))
@@ -126,10 +126,6 @@ final class SeccompProfile {
                 && !containsAny(architecture, excludes.path("arches"))
                 && (!excludes.has("minKernel")
                         || !atLeast(host, excludes.get("minKernel").asText()));
-    }
-
-    private static boolean containsAll(List<String> have, JsonNode wanted) {
-        return wanted.valueStream().map(JsonNode::asText).allMatch(have::contains);
     }
 
     private static boolean containsAny(List<String> have, JsonNode wanted) {

@@ -16,9 +16,7 @@ final class Sysctls {
     static Map<String, String> of(ContainerPlan plan) {
         var wanted = plan.spec().getSysctlsMap();
         var network = plan.network();
-        KernelRules.problem(wanted).ifPresent(problem -> {
-            throw RuntimeFailure.invalid(problem);
-        });
+        OciProcess.refuse(KernelRules.problem(wanted));
         boolean hostNetwork = network instanceof ContainerNetwork.Host;
         Map<String, String> result = new TreeMap<>();
         // Mapped users cannot write it. They rely on the field of the spec, which older runtimes do not know.

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.muster.api.Ulimit;
 import dev.muster.api.container.KernelRules;
 import dev.muster.api.text.LetterCase;
-import dev.muster.worker.runtime.RuntimeFailure;
 import java.math.BigInteger;
 import java.util.List;
 
@@ -35,9 +34,7 @@ public final class Ulimits {
             add(result, OPEN_FILES, Math.min(OPEN_FILES_SOFT, hard), hard);
         }
         for (Ulimit each : ulimits) {
-            KernelRules.problem(each).ifPresent(problem -> {
-                throw RuntimeFailure.invalid(problem);
-            });
+            OciProcess.refuse(KernelRules.problem(each));
             add(result, each.getName(), each.getSoft(), KernelRules.hard(each));
         }
         return result;

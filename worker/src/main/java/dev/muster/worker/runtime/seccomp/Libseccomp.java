@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.muster.worker.runtime.RuntimeFailure;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -53,11 +54,7 @@ final class Libseccomp implements AutoCloseable {
 
     /** @param defaultAction for calls without a rule, in the kernel's format: action and value in one number */
     Libseccomp(int defaultAction) {
-        try {
-            context = (MemorySegment) library().init.invokeExact(defaultAction);
-        } catch (Throwable e) {
-            throw unchecked(e);
-        }
+        context = (MemorySegment) call(library().init, defaultAction);
         if (context.equals(MemorySegment.NULL)) {
             throw RuntimeFailure.invalid("libseccomp rejects the seccomp profile's default action");
         }
@@ -79,41 +76,33 @@ final class Libseccomp implements AutoCloseable {
      */
     static int architecture(String name) {
         try (var arena = Arena.ofConfined()) {
-            int token = (int) library().architecture.invokeExact(arena.allocateFrom(name));
+            int token = (int) call(library().architecture, arena.allocateFrom(name));
             if (token == 0) {
                 throw RuntimeFailure.invalid("the seccomp profile has an unknown architecture: '" + name + "'");
             }
             return token;
-        } catch (Throwable e) {
-            throw unchecked(e);
         }
     }
 
     /** The number of a system call; negative if the architecture has none, or the library does not know it. */
     static int number(int architecture, String systemCall) {
         try (var arena = Arena.ofConfined()) {
-            return (int) library().numberOn.invokeExact(architecture, arena.allocateFrom(systemCall));
-        } catch (Throwable e) {
-            throw unchecked(e);
+            return (int) call(library().numberOn, architecture, arena.allocateFrom(systemCall));
         }
     }
 
     /** Adds another architecture to the filter. This machine's architecture is included from the start. */
     void add(int architecture) {
-        try {
-            int result = (int) library().addArchitecture.invokeExact(context, architecture);
-            if (result != -EEXIST) {
-                check(result, "add an architecture");
-            }
-        } catch (Throwable e) {
-            throw unchecked(e);
+        int result = (int) call(library().addArchitecture, context, architecture);
+        if (result != -EEXIST) {
+            check(result, "add an architecture");
         }
     }
 
     /** A rule for all architectures that have the system call; a name that the library does not know has no effect. */
     void add(int action, String systemCall, List<Condition> conditions) {
         try (var arena = Arena.ofConfined()) {
-            int number = (int) library().number.invokeExact(arena.allocateFrom(systemCall));
+            int number = (int) call(library().number, arena.allocateFrom(systemCall));
             if (number == -1) {
                 return;
             }
@@ -126,10 +115,8 @@ final class Libseccomp implements AutoCloseable {
                 array.set(JAVA_LONG, offset + 16, each.second());
                 offset += CONDITION_BYTES;
             }
-            int result = (int) library().addRule.invokeExact(context, action, number, conditions.size(), array);
+            int result = (int) call(library().addRule, context, action, number, conditions.size(), array);
             check(result, "add a rule for " + systemCall);
-        } catch (Throwable e) {
-            throw unchecked(e);
         }
     }
 
@@ -137,17 +124,17 @@ final class Libseccomp implements AutoCloseable {
     byte[] export() {
         try (var arena = Arena.ofConfined()) {
             // Libraries before 2.5 do not know the tree; their filters have the same effect, but are slower.
-            int unusedResult = (int) library().setAttribute.invokeExact(context, OPTIMIZE, BINARY_TREE);
-            int file = (int) library().memoryFile.invokeExact(arena.allocateFrom("seccomp"), CLOSE_ON_EXEC);
+            call(library().setAttribute, context, OPTIMIZE, BINARY_TREE);
+            int file = (int) call(library().memoryFile, arena.allocateFrom("seccomp"), CLOSE_ON_EXEC);
             check(file, "open a file in memory");
             try {
-                check((int) library().export.invokeExact(context, file), "write its filter");
+                check((int) call(library().export, context, file), "write its filter");
                 return Files.readAllBytes(Path.of("/proc/self/fd/" + file));
             } finally {
-                int unusedResultOfClose = (int) library().closeFile.invokeExact(file);
+                call(library().closeFile, file);
             }
-        } catch (Throwable e) {
-            throw unchecked(e);
+        } catch (IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 
@@ -160,20 +147,17 @@ final class Libseccomp implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            library().release.invokeExact(context);
-        } catch (Throwable e) {
-            throw unchecked(e);
-        }
+        call(library().release, context);
     }
 
-    private static RuntimeException unchecked(Throwable failure) {
-        if (failure instanceof Error error) {
-            throw error;
+    private static Object call(MethodHandle function, Object... arguments) {
+        try {
+            return function.invokeWithArguments(arguments);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
-        return failure instanceof RuntimeException known
-                ? known
-                : new IllegalStateException(failure.getMessage(), failure);
     }
 
     private record Library(

@@ -71,8 +71,7 @@ final class SeccompCompiler {
     static byte[] compile(JsonNode profile) {
         int otherwise = action(
                 profile.path("defaultAction"), profile.path("defaultErrnoRet").asInt(EPERM));
-        List<JsonNode> rules = new ArrayList<>();
-        profile.path("syscalls").forEach(rules::add);
+        List<JsonNode> rules = profile.path("syscalls").valueStream().toList();
         Map<Integer, Integer> newest = new TreeMap<>();
         try (var filter = new Libseccomp(otherwise)) {
             for (JsonNode each : profile.path("architectures")) {
