@@ -34,10 +34,6 @@ public final class HostWatch {
             .addAllMissingControllers(CgroupFiles.missingControllers())
             .build();
 
-    HostWatch(LongSupplier nanoTime) {
-        this(SearchPath.ofProcess(), nanoTime);
-    }
-
     HostWatch(SearchPath path, LongSupplier nanoTime) {
         this.path = path;
         this.nanoTime = nanoTime;

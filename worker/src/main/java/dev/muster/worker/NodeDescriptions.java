@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Builds the description that a worker sends to managers. Pure. */
@@ -49,11 +50,9 @@ final class NodeDescriptions {
                 .setTellsVolumes(true)
                 .setAllowsPrivileged(host.allowsPrivileged())
                 .setMetricsPort(host.metricsPort());
-        PLUGINS.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .forEach(entry -> entry.getValue()
-                        .forEach(name -> description.addPlugins(
-                                Plugin.newBuilder().setType(entry.getKey()).setName(name))));
+        new TreeMap<>(PLUGINS)
+                .forEach((type, names) -> names.forEach(
+                        name -> description.addPluginsBuilder().setType(type).setName(name)));
         return description.build();
     }
 

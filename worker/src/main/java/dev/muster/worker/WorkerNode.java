@@ -13,6 +13,7 @@ import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.host.BootToken;
+import dev.muster.host.SearchPath;
 import dev.muster.http.Handler;
 import dev.muster.net.sandbox.SandboxResolver;
 import dev.muster.pki.TlsContexts;
@@ -102,7 +103,7 @@ public final class WorkerNode implements AutoCloseable {
         this.daemon = daemon;
         this.client = daemon.connect();
         this.host = NodeDescriptions.of(config.host(), BootToken.of(config.runDir()));
-        this.hostWatch = new HostWatch(sources.nanoTime());
+        this.hostWatch = new HostWatch(SearchPath.ofProcess(), sources.nanoTime());
         this.images = NodeParts.openImages(config, sources, daemon);
         var parts = NodeParts.open(config, sources, daemon, daemon.ociRuntime(), images, meters);
         this.services = parts.services();

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The processes of a container as the host's {@code ps} shows them.
@@ -61,7 +60,9 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
     /** Keeps the lines of these processes. The last column may contain spaces. */
     static ProcessTable parse(String text, Set<Integer> pids) {
         var lines = text.lines().filter(line -> !line.isBlank()).toList();
-        var titles = lines.isEmpty() ? List.<String>of() : words(lines.getFirst(), Integer.MAX_VALUE);
+        var titles = lines.isEmpty()
+                ? List.<String>of()
+                : List.of(lines.getFirst().strip().split("\\s+"));
         int number = titles.indexOf(NUMBER);
         if (number < 0) {
             throw ContainerFailure.invalid("Couldn't find PID field in ps output");
@@ -70,17 +71,12 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
                 titles,
                 lines.stream()
                         .skip(1)
-                        .map(line -> words(line, titles.size()))
+                        .map(line -> List.of(line.strip().split("\\s+", titles.size())))
                         .filter(words -> words.size() > number && isOneOf(words.get(number), pids))
                         .toList());
     }
 
     private static boolean isOneOf(String pid, Set<Integer> pids) {
         return pid.matches("[0-9]{1,9}") && pids.contains(Integer.parseInt(pid));
-    }
-
-    private static List<String> words(String line, int most) {
-        return Arrays.stream(line.strip().split("\\s+", most == Integer.MAX_VALUE ? 0 : most))
-                .collect(Collectors.toList());
     }
 }

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
@@ -48,27 +47,20 @@ record LogPosition(
                 channel.read(bytes, (long) slot * SLOT_BYTES);
                 bytes.clear();
                 long number = bytes.getLong();
-                if (number > sequence) {
-                    Optional<LogPosition> read = decode(bytes);
-                    if (read.isPresent()) {
-                        best = read.get();
-                        sequence = number;
-                    }
+                LogPosition read = new LogPosition(
+                        bytes.getLong(),
+                        bytes.getLong(),
+                        bytes.getLong(),
+                        bytes.getLong(),
+                        bytes.getLong(),
+                        bytes.getLong(),
+                        bytes.getLong());
+                if (number > sequence && checksum(bytes) == bytes.getLong()) {
+                    best = read;
+                    sequence = number;
                 }
             }
             return best;
-        }
-
-        private static Optional<LogPosition> decode(ByteBuffer bytes) {
-            LogPosition position = new LogPosition(
-                    bytes.getLong(),
-                    bytes.getLong(),
-                    bytes.getLong(),
-                    bytes.getLong(),
-                    bytes.getLong(),
-                    bytes.getLong(),
-                    bytes.getLong());
-            return checksum(bytes) == bytes.getLong() ? Optional.of(position) : Optional.empty();
         }
 
         void save(LogPosition position) throws IOException {

@@ -193,7 +193,7 @@ public final class ContainerMetrics {
                 case "D" -> states.merge("uninterruptible", 1, Integer::sum);
                 case "T", "t" -> states.merge("stopped", 1, Integer::sum);
                 case "S", "I" -> states.merge("sleeping", 1, Integer::sum);
-                default -> states.merge("sleeping", 0, Integer::sum);
+                default -> {}
             }
         });
         return states;

@@ -38,6 +38,7 @@ public record DeviceMetrics(Path proc, String ownLinks) {
             new Column("io_time_weighted_seconds", 13, 1 / MILLIS));
 
     private static final int DISK_NOW = 11;
+    private static final String[] FILE_SYSTEM = {"device", "fstype", "mountpoint"};
 
     private static final List<String> RECEIVED = List.of("bytes", "packets", "errs", "drop");
     private static final int SENT_FROM = 8;
@@ -127,20 +128,13 @@ public record DeviceMetrics(Path proc, String ownLinks) {
             to.gauge(
                             "node_filesystem_device_error",
                             "Whether an error occurred while getting statistics for the given device.",
-                            "device",
-                            "fstype",
-                            "mountpoint")
+                            FILE_SYSTEM)
                     .add(1, device, type, mountPoint);
         }
     }
 
     private static void addSize(Families to, String what, long bytes, String device, String type, String mountPoint) {
-        to.gauge(
-                        "node_filesystem_" + what + "_bytes",
-                        "Filesystem space in bytes: " + what + ".",
-                        "device",
-                        "fstype",
-                        "mountpoint")
+        to.gauge("node_filesystem_" + what + "_bytes", "Filesystem space in bytes: " + what + ".", FILE_SYSTEM)
                 .add(bytes, device, type, mountPoint);
     }
 

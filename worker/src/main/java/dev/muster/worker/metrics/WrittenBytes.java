@@ -43,8 +43,8 @@ public final class WrittenBytes {
         for (var container : containers) {
             try {
                 found.put(container, measure.applyAsLong(container));
-            } catch (RuntimeFailure gone) {
-                found.remove(container);
+            } catch (RuntimeFailure _) {
+                // The container has been removed meanwhile.
             }
         }
         known = Map.copyOf(found);

@@ -118,9 +118,7 @@ record SwarmSecrets(DockerEngine docker) {
         }
         var error = "";
         for (var container : containers()) {
-            var state = docker.find("/containers/" + container.id() + "/json")
-                    .orElseGet(DockerEngine.JSON::missingNode)
-                    .path("State");
+            var state = container.details(docker).path("State");
             error = error.isEmpty() ? state.path("Error").asText() : error;
             if (state.path("Running").asBoolean()) {
                 var file = Path.of("/proc", state.path("Pid").asText(), "root/run/secrets", id);
