@@ -88,8 +88,7 @@ record Deployment(Calls calls) {
                         .call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
                         .getSecretsList()
                         .stream()
-                        .map(secret -> LetterCase.lower(
-                                secret.getSpec().getAnnotations().getName()))
+                        .map(secret -> LetterCase.lower(Names.of(secret)))
                         .collect(Collectors.toSet());
         return specs.getExternalSecretsList().stream()
                 .filter(name -> !present.contains(LetterCase.lower(name)))

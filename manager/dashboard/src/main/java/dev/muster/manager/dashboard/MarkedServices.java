@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
+import dev.muster.api.Names;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
@@ -12,7 +13,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.view.UsedBy;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
 import java.util.ArrayList;
@@ -99,8 +100,7 @@ record MarkedServices(Calls calls) {
     }
 
     private Done remove(Form form) {
-        int marked = Marked.of(form).size();
-        form.requireConfirmation(marked + (marked == 1 ? " service" : " services"));
+        form.requireConfirmation(Words.count(Marked.of(form).size(), "service", "services"));
         boolean shown = form.has("shown");
         var losses = new ArrayList<String>();
         var done = each(form, " removed.", (one, _) -> {
@@ -118,7 +118,7 @@ record MarkedServices(Calls calls) {
             try {
                 Service service = new ServiceActions(calls).service(marked.id());
                 action.accept(marked, service);
-                names.add(UsedBy.name(service));
+                names.add(Names.of(service));
             } catch (ControlFailure failure) {
                 refused.add(
                         ManagerWording.isVersionConflict(failure)

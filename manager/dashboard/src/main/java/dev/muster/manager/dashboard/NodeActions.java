@@ -16,7 +16,6 @@ import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.node.NodeSettings;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Actions on nodes. One request. */
 record NodeActions(Calls calls) {
@@ -84,8 +83,7 @@ record NodeActions(Calls calls) {
         spec.getAnnotationsBuilder().putLabels(parts[0], value);
         Node after = update(form, spec);
         String message = Nodes.name(after) + " has the label " + parts[0] + "=" + value + "."
-                + LabelPlace.NODE.warnings(" Warning", List.of(parts[0])).stream()
-                        .collect(Collectors.joining());
+                + String.join("", LabelPlace.NODE.warnings(" Warning", List.of(parts[0])));
         return there
                 ? undoable(message, after, "node-label", "label", parts[0] + "=" + former)
                 : undoable(message, after, "node-unlabel", "key", parts[0]);

@@ -6,6 +6,7 @@ import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.ListVolumesRequest;
+import dev.muster.api.Names;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
@@ -56,14 +57,13 @@ record ObjectActions(Calls calls) {
         var answer = calls.call(
                 ControlCalls.createNetwork(),
                 CreateNetworkRequest.newBuilder().setSpec(spec).build());
-        String name = answer.getNetwork().getSpec().getAnnotations().getName();
+        String name = Names.of(answer.getNetwork());
         return new Done("The network " + name + " is created.").withWarnings(answer.getWarningsList());
     }
 
     String networkName(String id) {
         var request = GetNetworkRequest.newBuilder().setId(id);
-        var network = calls.call(ControlCalls.getNetwork(), request.build()).getNetwork();
-        return network.getSpec().getAnnotations().getName();
+        return Names.of(calls.call(ControlCalls.getNetwork(), request.build()).getNetwork());
     }
 
     private Done removeNetwork(Form form) {

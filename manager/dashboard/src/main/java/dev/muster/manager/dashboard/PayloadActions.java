@@ -8,6 +8,7 @@ import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.GetConfigRequest;
 import dev.muster.api.GetSecretRequest;
+import dev.muster.api.Names;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
@@ -67,7 +68,7 @@ record PayloadActions(Calls calls) {
                         ControlCalls.createSecret(),
                         CreateSecretRequest.newBuilder().setSpec(spec).build())
                 .getSecret();
-        return new Done("The secret " + created.getSpec().getAnnotations().getName() + " is created.");
+        return new Done("The secret " + Names.of(created) + " is created.");
     }
 
     private Done replaceSecret(Form form) {
@@ -81,15 +82,12 @@ record PayloadActions(Calls calls) {
                         .setReplace(true)
                         .setSpec(secret.getSpec().toBuilder().setData(data(form)))
                         .build());
-        return replaced(
-                        secret.getSpec().getAnnotations().getName(),
-                        answer.getServicesMap().values())
-                .withWarnings(answer.getWarningsList());
+        return replaced(Names.of(secret), answer.getServicesMap().values()).withWarnings(answer.getWarningsList());
     }
 
     private Done removeSecret(Form form) {
         Secret secret = secret(form);
-        String name = secret.getSpec().getAnnotations().getName();
+        String name = Names.of(secret);
         form.requireConfirmation(name);
         form.requireUnchanged(secret.getMeta().getVersion() - 1);
         calls.call(
@@ -109,7 +107,7 @@ record PayloadActions(Calls calls) {
                         ControlCalls.createConfig(),
                         CreateConfigRequest.newBuilder().setSpec(spec).build())
                 .getConfig();
-        return new Done("The config " + created.getSpec().getAnnotations().getName() + " is created.");
+        return new Done("The config " + Names.of(created) + " is created.");
     }
 
     private Done replaceConfig(Form form) {
@@ -123,15 +121,12 @@ record PayloadActions(Calls calls) {
                         .setReplace(true)
                         .setSpec(config.getSpec().toBuilder().setData(data(form)))
                         .build());
-        return replaced(
-                        config.getSpec().getAnnotations().getName(),
-                        answer.getServicesMap().values())
-                .withWarnings(answer.getWarningsList());
+        return replaced(Names.of(config), answer.getServicesMap().values()).withWarnings(answer.getWarningsList());
     }
 
     private Done removeConfig(Form form) {
         Config config = config(form);
-        String name = config.getSpec().getAnnotations().getName();
+        String name = Names.of(config);
         form.requireConfirmation(name);
         form.requireUnchanged(config.getMeta().getVersion() - 1);
         calls.call(

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import static dev.muster.manager.dashboard.ServiceFormActions.html;
 import static dev.muster.manager.dashboard.ServiceFormActions.planned;
 
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.call.ControlCalls;
@@ -10,7 +11,6 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
-import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
@@ -36,7 +36,7 @@ record ReplacementActions(Calls calls) {
     private Done restart(Form form) {
         Service service = service(form);
         apply(form, restartOf(form, service));
-        return new Done("The tasks of " + UsedBy.name(service) + " are being replaced.");
+        return new Done("The tasks of " + Names.of(service) + " are being replaced.");
     }
 
     private Html planRollback(Form form) {
@@ -52,9 +52,9 @@ record ReplacementActions(Calls calls) {
         Service service = service(form);
         apply(form.without(RollbackPlan.CURRENT::equals), rollbackOf(form, RollbackPlan.isCurrent(form)));
         if (form.has("retry")) {
-            return new Done(UsedBy.name(service) + " tries revision " + revision(form) + " again.");
+            return new Done(Names.of(service) + " tries revision " + revision(form) + " again.");
         }
-        return new Done(UsedBy.name(service) + " rolls back to "
+        return new Done(Names.of(service) + " rolls back to "
                 + (revision(form) == 0 ? "its previous settings." : "revision " + revision(form) + "."));
     }
 

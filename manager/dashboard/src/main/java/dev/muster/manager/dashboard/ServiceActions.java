@@ -1,11 +1,10 @@
 package dev.muster.manager.dashboard;
 
-import static dev.muster.manager.dashboard.view.UsedBy.name;
-
 import dev.muster.api.AuditSubject;
 import dev.muster.api.Consequence;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.RebalanceServiceRequest;
@@ -83,11 +82,11 @@ record ServiceActions(Calls calls) {
     /** The spec that replaces the service's tasks and changes nothing else. */
     static ServiceSpec restarted(Service service) {
         if (service.hasStopped()) {
-            throw ControlFailure.precondition(name(service) + " is stopped, and has no tasks to restart");
+            throw ControlFailure.precondition(Names.of(service) + " is stopped, and has no tasks to restart");
         }
         if (JobRuns.isScheduled(service)) {
             throw ControlFailure.precondition(
-                    name(service) + " runs on a schedule. To run it now: muster service run " + name(service));
+                    Names.of(service) + " runs on a schedule. To run it now: muster service run " + Names.of(service));
         }
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
@@ -124,10 +123,11 @@ record ServiceActions(Calls calls) {
         long replicas = form.number("replicas");
         if (!Replicas.isReplicated(before.getSpec())) {
             throw new HttpFailure(
-                    400, name(before) + " has no number of replicas: its mode determines how many tasks it has");
+                    400, Names.of(before) + " has no number of replicas: its mode determines how many tasks it has");
         }
         if (AutoscaleSpec.LABEL.of(before.getSpec()).isPresent()) {
-            throw new HttpFailure(400, name(before) + " is autoscaled: set min and max in its label muster.autoscale");
+            throw new HttpFailure(
+                    400, Names.of(before) + " is autoscaled: set min and max in its label muster.autoscale");
         }
         long former = Replicas.of(before.getSpec());
         if (replicas == former) {
@@ -135,7 +135,7 @@ record ServiceActions(Calls calls) {
             return Done.NO_CHANGE;
         }
         if (replicas == 0 && !form.has(STOP)) {
-            throw new HttpFailure(400, "Scaling to 0 stops " + name(before) + ". Confirm that you want this.");
+            throw new HttpFailure(400, "Scaling to 0 stops " + Names.of(before) + ". Confirm that you want this.");
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
@@ -144,7 +144,7 @@ record ServiceActions(Calls calls) {
         Service after = answer.getService();
         var back = FormFields.with(ServiceView.fields(after), "replicas", Long.toString(former));
         return file.save(new Done(
-                        name(after) + " is scaled to " + replicas + (replicas == 1 ? " task" : " tasks")
+                        Names.of(after) + " is scaled to " + Words.count(replicas, "task", "tasks")
                                 + (after.hasStopped() ? " when it is started." : "."),
                         "Back to " + former,
                         "/do/scale",
@@ -156,7 +156,10 @@ record ServiceActions(Calls calls) {
         Service service = service(form);
         form.requireUnchanged(service.getSpecChangedAfter());
         return new Done(
-                name(service) + " is being stopped.", "Start again", "/do/start", ServiceView.fields(stop(service)));
+                Names.of(service) + " is being stopped.",
+                "Start again",
+                "/do/start",
+                ServiceView.fields(stop(service)));
     }
 
     Service stop(Service service) {
@@ -167,7 +170,7 @@ record ServiceActions(Calls calls) {
     private Done start(Form form) {
         Service service = service(form);
         form.requireUnchanged(service.getSpecChangedAfter());
-        return new Done(name(start(service)) + " is being started.");
+        return new Done(Names.of(start(service)) + " is being started.");
     }
 
     Service start(Service service) {
@@ -182,7 +185,7 @@ record ServiceActions(Calls calls) {
                         PauseUpdateRequest.newBuilder().setId(form.text("id")).build())
                 .getService();
         return new Done(
-                "The " + UpdateView.noun(paused) + " of " + name(paused) + " is paused.",
+                "The " + UpdateView.noun(paused) + " of " + Names.of(paused) + " is paused.",
                 "Resume",
                 "/do/resume",
                 ServiceView.fields(paused));
@@ -192,28 +195,28 @@ record ServiceActions(Calls calls) {
     private Done resume(Form form) {
         Service paused = service(form);
         return new Done("The " + UpdateView.noun(paused) + " of "
-                + name(update(form, paused.getSpec()).getService()) + " is resumed.");
+                + Names.of(update(form, paused.getSpec()).getService()) + " is resumed.");
     }
 
     private Done promote(Form form) {
         var request = PromoteServiceRequest.newBuilder().setId(form.text("id")).setRun(form.number("run"));
         Service service =
                 calls.call(ReleaseCalls.promoteService(), request.build()).getService();
-        return new Done("The canaries of " + name(service) + " are promoted.");
+        return new Done("The canaries of " + Names.of(service) + " are promoted.");
     }
 
     private Done run(Form form) {
         form.requireUnchanged(service(form).getSpecChangedAfter());
         var request = RunJobRequest.newBuilder().setId(form.text("id"));
         Service job = calls.call(ReleaseCalls.runJob(), request.build()).getService();
-        return new Done("A run of " + name(job) + " begins.");
+        return new Done("A run of " + Names.of(job) + " begins.");
     }
 
     private Done rebalance(Form form) {
         var request = RebalanceServiceRequest.newBuilder().setId(form.text("id"));
         Service service =
                 calls.call(ReleaseCalls.rebalanceService(), request.build()).getService();
-        return new Done(name(service) + " is being rebalanced.");
+        return new Done(Names.of(service) + " is being rebalanced.");
     }
 
     private Done spread(Form form) {
@@ -232,27 +235,28 @@ record ServiceActions(Calls calls) {
         String value = service.getSpec().getTask().getContainer().getEnvList().stream()
                 .filter(variable -> variable.startsWith(prefix))
                 .findFirst()
-                .orElseThrow(() -> new HttpFailure(404, name(service) + " has no variable " + form.text("variable")))
+                .orElseThrow(
+                        () -> new HttpFailure(404, Names.of(service) + " has no variable " + form.text("variable")))
                 .substring(prefix.length());
         calls.recordShown(
                 "ShowValue",
                 AuditSubject.newBuilder()
                         .setKind(Kind.KIND_SERVICE)
                         .setId(service.getId())
-                        .setName(name(service)),
+                        .setName(Names.of(service)),
                 form.text("variable"));
         return new Html(Pages.write(out -> JtevalueGenerated.render(out, null, value)));
     }
 
     private Done remove(Form form) {
         Service service = service(form);
-        form.requireConfirmation(name(service));
+        form.requireConfirmation(Names.of(service));
         calls.call(
                 ControlCalls.removeService(),
                 RemoveServiceRequest.newBuilder()
                         .setId(service.getId())
                         .setShowsConsequences(true)
                         .build());
-        return new Done(name(service) + " is removed.").thenGoTo("/services");
+        return new Done(Names.of(service) + " is removed.").thenGoTo("/services");
     }
 }

@@ -17,7 +17,6 @@ import dev.muster.manager.dashboard.page.JteformMistakesGenerated;
 import dev.muster.manager.dashboard.page.JteformPlanGenerated;
 import dev.muster.manager.dashboard.page.JteservicePlanGenerated;
 import dev.muster.manager.dashboard.view.FormFields;
-import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.dashboard.view.service.FormPlanView;
 import dev.muster.manager.dashboard.view.service.ServicePlanView;
 import dev.muster.manager.text.Words;
@@ -80,7 +79,7 @@ record ServiceFormActions(Calls calls) {
         var file = file(read, networkNames(before));
         calls.prepare(update(form, before, read, file))
                 .apply(plan -> form.text(PLANNED).equals(id(form, plan) + file.id()));
-        return file.save(new Done(UsedBy.name(before) + " is changed."));
+        return file.save(new Done(Names.of(before) + " is changed."));
     }
 
     /** The form's field for the image, without a plan. The same name is looked up again. */
@@ -92,7 +91,7 @@ record ServiceFormActions(Calls calls) {
         var file = file(read, networkNames(before));
         var answer = calls.call(ControlCalls.updateService(), update(form, before, read, file));
         var after = answer.getService();
-        String name = UsedBy.name(after);
+        String name = Names.of(after);
         return file.save((after.getRevision() == before.getRevision()
                         ? new Done(name + " already has this image.")
                         : new Done(

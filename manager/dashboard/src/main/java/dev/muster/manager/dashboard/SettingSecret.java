@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import com.google.protobuf.ByteString;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.ListSecretsRequest;
+import dev.muster.api.Names;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.UpdateSecretRequest;
@@ -55,7 +56,7 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
 
     static Optional<Secret> named(List<Secret> secrets, String name) {
         return secrets.stream()
-                .filter(secret -> secret.getSpec().getAnnotations().getName().equalsIgnoreCase(name))
+                .filter(secret -> Names.of(secret).equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -15,8 +15,9 @@ import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
 import dev.muster.manager.dashboard.page.JtestackKeyGenerated;
 import dev.muster.manager.dashboard.page.JtestackRollbackGenerated;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
+import dev.muster.manager.state.query.StackDeploys;
+import dev.muster.manager.text.Words;
 import dev.muster.rpc.Recorded;
 import java.util.List;
 
@@ -95,8 +96,7 @@ record StackActions(Calls calls) {
                         .call(ControlCalls.listServices(), ListServicesRequest.getDefaultInstance())
                         .getServicesList()
                         .stream()
-                        .filter(service ->
-                                Stacks.of(service.getSpec().getAnnotations()).equals(stack))
+                        .filter(service -> StackDeploys.stackOf(service).equals(stack))
                         .anyMatch(service -> !form.text("services").contains(service.getId()));
         if (unseen) {
             throw Form.changed();
@@ -108,7 +108,6 @@ record StackActions(Calls calls) {
                                 .setShowsConsequences(form.has("services"))
                                 .build())
                 .getActionsCount();
-        return new Done(stack + " is removed: " + removed + (removed == 1 ? " object." : " objects."))
-                .thenGoTo("/stacks");
+        return new Done(stack + " is removed: " + Words.count(removed, "object.", "objects.")).thenGoTo("/stacks");
     }
 }

@@ -12,8 +12,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteinvitationGenerated;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.muster.manager.dashboard.view.Query;
 import java.util.Map;
 
 /** Admin actions on accounts. One request. */
@@ -56,7 +55,7 @@ record UserActions(Calls calls) {
     /** The code comes after the #, so it appears in no log. */
     private Html invite(String name) {
         String code = calls.invite(name);
-        String link = "/#for=" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "&invitation=" + code;
+        String link = "/#for=" + Query.encoded(name) + "&invitation=" + code;
         return new Html(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
     }
 

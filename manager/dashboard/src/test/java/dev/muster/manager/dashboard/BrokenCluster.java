@@ -24,13 +24,13 @@ import dev.muster.api.Validity;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumePolicy;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.storage.StorageCluster;
+import dev.muster.stack.convert.Namespace;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -49,13 +49,13 @@ record BrokenCluster(Simulation cluster) {
                 .setUpdate(
                         Specs.update(1, Duration.ofSeconds(5)).setFailureAction(UpdateConfig.FailureAction.ROLLBACK)));
         var shared = routed("shop_app", "a.test");
-        shared.getAnnotationsBuilder().putLabels(Stacks.LABEL, "shop");
+        shared.getAnnotationsBuilder().putLabels(Namespace.LABEL, "shop");
         cluster.create(Specs.image(shared, "app@" + DIGEST));
         createWaiting("db");
         breakAHost();
         var ledger = Specs.constrained(
                 Specs.labelled(Specs.replicated("ledger", 1), "muster.failover", "0s"), "node.id==node1");
-        ledger.getAnnotationsBuilder().putLabels(Stacks.LABEL, "books");
+        ledger.getAnnotationsBuilder().putLabels(Namespace.LABEL, "books");
         cluster.create(ledger);
         var failover = Failover.newBuilder()
                 .setSlot(1)

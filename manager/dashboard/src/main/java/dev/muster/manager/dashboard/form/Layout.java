@@ -7,6 +7,7 @@ import dev.muster.api.label.Label;
 import dev.muster.api.label.LabelTopic;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
+import dev.muster.api.service.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -126,7 +127,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
                 "Release",
                 "No hooks",
                 declared(LabelTopic.RELEASE),
-                new Block("update", "Update policy", "", Settings.isJob(spec) ? List.of() : Settings.update()),
+                new Block("update", "Update policy", "", Replicas.isJob(spec) ? List.of() : Settings.update()),
                 new Block(
                         "hooks",
                         "Hooks",
@@ -137,7 +138,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
 
     private Group scaling() {
         List<Part> parts = new ArrayList<>(declared(LabelTopic.SCALING).parts());
-        if (!Settings.isGlobal(spec)) {
+        if (!Replicas.isGlobal(spec)) {
             var replicas = Settings.replicas(creates);
             parts.add(
                     Math.min(1, parts.size()),
@@ -178,7 +179,7 @@ record Layout(ServiceSpec spec, boolean creates, UnaryOperator<String> networkNa
 
     private Group placement() {
         List<Part> parts = new ArrayList<>(declared(LabelTopic.PLACEMENT).parts());
-        if (!Settings.isGlobal(spec)) {
+        if (!Replicas.isGlobal(spec)) {
             parts.add(Settings.replicasPerNode());
         }
         parts.addAll(List.of(Tables.constraints(), Tables.preferences()));

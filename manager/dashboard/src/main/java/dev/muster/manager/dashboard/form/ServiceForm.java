@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.form;
 
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.Names;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
@@ -256,7 +257,7 @@ public record ServiceForm(Optional<ServiceSpec> stored, UnaryOperator<String> ne
             words.add(container.getImage());
             words.addAll(container.getArgsList());
         } else {
-            words.add(edit.spec.getAnnotations().getName());
+            words.add(Names.of(edit.spec));
         }
         return ShellWords.join(words);
     }

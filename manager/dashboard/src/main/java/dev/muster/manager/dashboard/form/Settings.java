@@ -37,7 +37,7 @@ final class Settings {
         Field<ServiceSpec> name = Field.at("annotations.name", Format.TEXT, "name", "Name", "");
         return Setting.flag(
                 name.then(spec -> {
-                    Names.problemOfService(spec.getAnnotations().getName()).ifPresent(problem -> {
+                    Names.problemOfService(Names.of(spec)).ifPresent(problem -> {
                         throw new SyntaxFailure(problem);
                     });
                     return spec;
@@ -116,14 +116,6 @@ final class Settings {
                         "global-job", "Job on every node"));
     }
 
-    static boolean isGlobal(ServiceSpec spec) {
-        return spec.hasGlobal() || spec.hasGlobalJob();
-    }
-
-    static boolean isJob(ServiceSpec spec) {
-        return spec.hasReplicatedJob() || spec.hasGlobalJob();
-    }
-
     static Setting replicas(boolean creates) {
         return Setting.flag(
                 Field.text("replicas", "Replicas", "", spec -> Long.toString(Replicas.slots(spec)), (before, text) -> {
@@ -145,7 +137,7 @@ final class Settings {
     }
 
     private static ServiceSpec requireNotGlobal(ServiceSpec spec) {
-        if (isGlobal(spec)) {
+        if (Replicas.isGlobal(spec)) {
             throw new SyntaxFailure("a global service has one task on each node");
         }
         return spec;
@@ -353,7 +345,7 @@ final class Settings {
                         field.choices(),
                         spec -> field.read().apply(withPolicy(spec)),
                         (spec, text) -> {
-                            if (isJob(spec)) {
+                            if (Replicas.isJob(spec)) {
                                 throw new SyntaxFailure("a job has no update policy");
                             }
                             ServiceSpec after = field.write().apply(withPolicy(spec), text);

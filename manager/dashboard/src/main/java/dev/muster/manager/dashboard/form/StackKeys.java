@@ -211,7 +211,7 @@ final class StackKeys {
     private void deploy() {
         var deploy = part(service, "deploy");
         put(deploy, "mode", Replicas.isReplicated(spec) ? "" : Replicas.mode(spec));
-        if (!Settings.isGlobal(spec)) {
+        if (!Replicas.isGlobal(spec)) {
             deploy.put("replicas", Replicas.slots(spec));
         }
         put(deploy, "labels", own(spec.getAnnotations().getLabelsMap()));

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.form;
 
+import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.text.ShownText;
 import dev.muster.stack.document.Position;
@@ -31,7 +32,7 @@ public final class StackLines {
      * @param networkNames see {@link ServiceForm}
      */
     public static String of(ServiceSpec before, ServiceSpec after, UnaryOperator<String> networkNames) {
-        String name = after.getAnnotations().getName();
+        String name = Names.of(after);
         var lines = new StackLines();
         var changed =
                 lines.changed("", StackKeys.of(before, name, networkNames), StackKeys.of(after, name, networkNames));

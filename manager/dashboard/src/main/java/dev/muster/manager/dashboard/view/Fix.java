@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Names;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.StorageOperation;
@@ -49,7 +50,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
 
     /** The changes that address a cause, and a restart if the slot gets no further task by itself. */
     public static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
-        String name = service.getSpec().getAnnotations().getName();
+        String name = Names.of(service);
         List<Fix> fixes = new ArrayList<>(of(state, service, name, cause));
         if (cause.is(Code.PRE_START_FAILED)
                 || failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {

@@ -2,11 +2,13 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.text.LetterCase;
 import dev.muster.api.text.Spelling;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.StackDeploys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,18 +60,10 @@ public record NotFoundView(Summary summary, String list, List<String> similar) i
         Stream<String> names = switch (kind) {
             case KIND_SERVICE -> model.services().stream().map(ServiceHealth::name);
             case KIND_NODE -> state.nodes().values().stream().map(Nodes::name);
-            case KIND_STACK ->
-                state.services().values().stream()
-                        .map(service -> Stacks.of(service.getSpec().getAnnotations()));
-            case KIND_NETWORK ->
-                state.networks().values().stream()
-                        .map(network -> network.getSpec().getAnnotations().getName());
-            case KIND_SECRET ->
-                state.secrets().values().stream()
-                        .map(secret -> secret.getSpec().getAnnotations().getName());
-            case KIND_CONFIG ->
-                state.configs().values().stream()
-                        .map(config -> config.getSpec().getAnnotations().getName());
+            case KIND_STACK -> state.services().values().stream().map(StackDeploys::stackOf);
+            case KIND_NETWORK -> state.networks().values().stream().map(Names::of);
+            case KIND_SECRET -> state.secrets().values().stream().map(Names::of);
+            case KIND_CONFIG -> state.configs().values().stream().map(Names::of);
             default -> Stream.empty();
         };
         return names.filter(name -> !name.isEmpty()).distinct().toList();

@@ -1,16 +1,23 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Annotations;
+import dev.muster.manager.control.request.UndoneChanges;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.text.Words;
+import dev.muster.stack.convert.Namespace;
 
-/** To which stack objects belong. Pure. */
+/** To which stack objects belong, and what follows from that. Pure. */
 public final class Stacks {
-    /** The label that names an object's stack. */
-    public static final String LABEL = "com.docker.stack.namespace";
 
     private Stacks() {}
 
     /** Empty if it belongs to none. */
     public static String of(Annotations annotations) {
-        return annotations.getLabelsOrDefault(LABEL, "");
+        return annotations.getLabelsOrDefault(Namespace.LABEL, "");
+    }
+
+    /** The warning for changes by hand; empty if the stack follows no repository. */
+    public static String undone(ClusterState state, String stack) {
+        return UndoneChanges.ofStack(state, stack).map(Words::sentence).orElse("");
     }
 }

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.Service;
+import dev.muster.api.Names;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.text.Words;
@@ -23,12 +23,8 @@ public record UsedBy(List<String> services, int more) {
     public static UsedBy of(ClusterState state, ObjectKey key) {
         return of(state.servicesUsing(key).values().stream()
                 .filter(service -> !service.getPendingDelete())
-                .map(UsedBy::name)
+                .map(Names::of)
                 .toList());
-    }
-
-    public static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 
     public static String link(String name) {

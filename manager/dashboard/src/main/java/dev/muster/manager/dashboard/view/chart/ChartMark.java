@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.chart;
 
 import dev.muster.api.DeployRecord;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -31,7 +32,7 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
     /** The revisions of a service that are still kept, and its rollbacks. */
     static List<ChartMark> ofService(PageModel model, Service service, TimeAxis axis) {
         var marks = new ArrayList<ChartMark>();
-        String link = "/services/" + service.getSpec().getAnnotations().getName() + "/releases";
+        String link = "/services/" + Names.of(service) + "/releases";
         for (var revision : model.state().revisions(service.getId()).values()) {
             marks.add(of(model, service, revision, axis, "rev " + revision.getRevision(), link));
         }
@@ -131,7 +132,7 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
             if (Timestamps.instant(service.getUpdateStatus().getStartedAt()).isAfter(axis.start())
                     && StackDeploys.stackOf(service).isEmpty()
                     && !state.routes().ofService(service.getId()).isEmpty()) {
-                String name = service.getSpec().getAnnotations().getName();
+                String name = Names.of(service);
                 ofService(model, service, axis)
                         .forEach(one -> marks.add(
                                 new ChartMark(one.at, one.at, one.mark, name + " " + one.label, one.link, one.text)));

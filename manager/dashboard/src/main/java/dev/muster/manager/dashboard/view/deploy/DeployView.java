@@ -5,7 +5,7 @@ import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
-import dev.muster.manager.dashboard.view.Repository;
+import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.query.StackDeploys;
@@ -62,7 +62,7 @@ public record DeployView(
                 record.map(stack -> stack.getMeta().getVersion()).orElse(0L),
                 record.map(stack -> note(model, stack)).orElse(""),
                 missing,
-                Repository.undone(model.state(), name),
+                Stacks.undone(model.state(), name),
                 record.flatMap(_ ->
                                 StackDeploys.of(model.state(), name).stream().findFirst())
                         .map(DeployView::failure)

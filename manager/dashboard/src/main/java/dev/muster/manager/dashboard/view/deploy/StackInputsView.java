@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view.deploy;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.muster.manager.dashboard.view.Query;
 import java.util.List;
 
 /**
@@ -45,7 +44,7 @@ public record StackInputsView(List<Input> files, List<Input> variables, boolean 
 
         /** The key, as part of an element's id. */
         public String id() {
-            return URLEncoder.encode(key, StandardCharsets.UTF_8);
+            return Query.encoded(key);
         }
 
         public boolean removable() {

@@ -5,9 +5,8 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogPattern;
 import dev.muster.api.text.SyntaxFailure;
+import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.text.Words;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,7 +173,7 @@ public record LogSearch(
     /** {@code service=web&q=error}. */
     static String address(List<Field> fields) {
         return fields.stream()
-                .map(field -> field.name() + "=" + URLEncoder.encode(field.value(), StandardCharsets.UTF_8))
+                .map(field -> field.name() + "=" + Query.encoded(field.value()))
                 .collect(Collectors.joining("&"));
     }
 }

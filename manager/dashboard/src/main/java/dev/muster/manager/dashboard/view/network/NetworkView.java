@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.network;
 
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.view.Facts;
@@ -14,7 +15,6 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
-import dev.muster.manager.dashboard.view.UsedBy;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.index.NetworkUse;
@@ -108,7 +108,7 @@ public record NetworkView(
                 .collect(Collectors.groupingBy(task -> task.getServiceId(), Collectors.counting()));
         return tasks.entrySet().stream()
                 .flatMap(entry -> state.service(entry.getKey()).stream()
-                        .map(service -> new Member(UsedBy.name(service), address(service, network), entry.getValue())))
+                        .map(service -> new Member(Names.of(service), address(service, network), entry.getValue())))
                 .sorted(Comparator.comparing(Member::service))
                 .limit(MAX_MEMBERS)
                 .toList();

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.network;
 
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.PublishMode;
@@ -122,7 +123,7 @@ public record NetworksView(Summary summary, Page<Row> networks, Host host) imple
         boolean containers = users.isNone()
                 && AttachedContainers.anyIn(state, network.getId()).isPresent();
         return new Row(
-                network.getSpec().getAnnotations().getName(),
+                Names.of(network),
                 Words.join(network.getIpam().getConfigsList(), config -> config.getSubnet()),
                 Addresses.of(state, network),
                 kind(network),
@@ -141,7 +142,7 @@ public record NetworksView(Summary summary, Page<Row> networks, Host host) imple
                                         .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS)
                                 || state.routes().ofService(service.getId()).stream()
                                         .anyMatch(route -> route.getRedirect().isEmpty()))
-                        .map(UsedBy::name)
+                        .map(Names::of)
                         .toList())
                 : UsedBy.of(state, new ObjectKey(Kind.KIND_NETWORK, network.getId()));
     }

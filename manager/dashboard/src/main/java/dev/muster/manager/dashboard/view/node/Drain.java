@@ -4,6 +4,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.monitoring.health.Mark;
@@ -121,8 +122,8 @@ public record Drain(String title, String summary, List<Effect> effects, String b
     }
 
     private static Effect effect(ClusterState state, Node leaving, Service service, long there, List<Node> ready) {
-        String name = service.getSpec().getAnnotations().getName();
-        if (service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob()) {
+        String name = Names.of(service);
+        if (Replicas.isGlobal(service.getSpec())) {
             return new Effect(Mark.OFF, name, there, "ends: it has one task for each active node");
         }
         var volume = heldBy(state, leaving, service);

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.node;
 
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -86,7 +87,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
         Kind otherwise = Kind.NOTHING;
         Optional<FailureTolerance> first = Optional.empty();
         for (Service service : state.services().values()) {
-            String name = service.getSpec().getAnnotations().getName();
+            String name = Names.of(service);
             if (service.getPendingDelete()
                     || service.hasStopped()
                     || Mode.of(service).job()
@@ -116,7 +117,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
     private static Optional<FailureTolerance> pinned(
             ClusterState state, Service service, RoomElsewhere otherNodes, Set<Slot> failingOver) {
         List<Node> fitting = otherNodes.firstSuitable();
-        String name = service.getSpec().getAnnotations().getName();
+        String name = Names.of(service);
         long replicas = Replicas.of(service.getSpec());
         if (fitting.size() == 1 && replicas > 0) {
             return Optional.of(new FailureTolerance(Kind.PINNED, Nodes.name(fitting.getFirst()), name));

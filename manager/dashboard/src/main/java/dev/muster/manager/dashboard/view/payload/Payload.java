@@ -92,7 +92,7 @@ public record Payload(Kind kind, String id, Meta meta, Annotations annotations, 
     List<String> userNames(ClusterState state) {
         var inTasks = state.servicesUsing(key()).values().stream()
                 .filter(service -> !service.getPendingDelete())
-                .map(UsedBy::name);
+                .map(Names::of);
         if (kind != Kind.KIND_SECRET) {
             return inTasks.toList();
         }

@@ -78,7 +78,7 @@ public record PayloadView(
                 payload.name(),
                 FormFields.of(payload.id(), payload.meta()),
                 users,
-                followers.stream().map(UsedBy::name).sorted().toList(),
+                followers.stream().map(Names::of).sorted().toList(),
                 Effect.withTasks(Consequences.ofRestart(state, followers)),
                 text,
                 payload.data().size() > MAX_BYTES,
@@ -98,7 +98,7 @@ public record PayloadView(
     private static String lagging(ClusterState state, List<Payload> earlier) {
         UsedBy users = UsedBy.of(earlier.stream()
                 .flatMap(version -> state.servicesUsing(version.key()).values().stream())
-                .map(UsedBy::name)
+                .map(Names::of)
                 .toList());
         return users.isNone() ? "" : "An earlier version is used by " + users.text() + ". ";
     }

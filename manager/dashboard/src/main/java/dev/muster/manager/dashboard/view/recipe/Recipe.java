@@ -1,10 +1,7 @@
 package dev.muster.manager.dashboard.view.recipe;
 
 import dev.muster.api.text.LetterCase;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.muster.host.ResourceText;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,11 +121,6 @@ public enum Recipe {
     }
 
     public String read(String file) {
-        String path = "/recipes/" + folder() + "/" + file;
-        try (InputStream in = Objects.requireNonNull(Recipe.class.getResourceAsStream(path), path)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.of(Recipe.class, "/recipes/" + folder() + "/" + file);
     }
 }

@@ -3,13 +3,13 @@ package dev.muster.manager.dashboard.view.recipe;
 import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageView;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.cluster.SetupStep;
 import dev.muster.manager.dashboard.view.volume.VolumesView;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.FollowedStacks;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +59,7 @@ public record RecipeView(Summary summary, long nodes, List<SetupStep> steps) imp
         return state.stacks().containsKey(stack)
                 || FollowedStacks.named(state, stack).isPresent()
                 || state.services().values().stream()
-                        .anyMatch(service ->
-                                Stacks.of(service.getSpec().getAnnotations()).equals(stack));
+                        .anyMatch(service -> StackDeploys.stackOf(service).equals(stack));
     }
 
     /** A volume with data on which the new stack would start. */

@@ -18,7 +18,6 @@ import dev.muster.manager.dashboard.view.NavItem;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.dashboard.view.task.TaskView;
 import dev.muster.manager.dashboard.view.volume.ClusterVolumeRow;
@@ -28,6 +27,7 @@ import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.ImageHealth;
 import dev.muster.manager.state.query.SlotNames;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.rpc.UserRole;
 import java.util.List;
 import java.util.Optional;
@@ -126,8 +126,7 @@ record SearchIndex(PageModel model, UserRole role) {
     private Stream<String> stacks() {
         return Stream.concat(
                         state().stacks().keySet().stream(),
-                        state().services().values().stream()
-                                .map(service -> Stacks.of(service.getSpec().getAnnotations())))
+                        state().services().values().stream().map(StackDeploys::stackOf))
                 .filter(name -> !name.isEmpty());
     }
 
@@ -142,7 +141,7 @@ record SearchIndex(PageModel model, UserRole role) {
     private Stream<String> networks() {
         return state().networks().values().stream()
                 .filter(network -> !PredefinedNetwork.is(network) && !network.getPendingDelete())
-                .map(network -> network.getSpec().getAnnotations().getName());
+                .map(Names::of);
     }
 
     private Stream<String> imagesInUse() {

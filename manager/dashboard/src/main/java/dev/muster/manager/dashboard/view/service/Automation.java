@@ -11,7 +11,6 @@ import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.Facts;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.service.disruption.Members;
@@ -61,7 +60,7 @@ public record Automation(
                 facts.list(),
                 range.isPresent(),
                 JobRuns.isScheduled(service),
-                Repository.undone(model.state(), Stacks.of(spec.getAnnotations())),
+                Stacks.undone(model.state(), Stacks.of(spec.getAnnotations())),
                 Replicas.slots(spec) > 1
                         && model.state().nodes().size() > 1
                         && !RebalanceRule.isOpen(service)

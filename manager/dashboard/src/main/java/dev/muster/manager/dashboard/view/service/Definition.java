@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
@@ -165,8 +166,6 @@ public record Definition(List<Group> groups, List<Port> ports) {
     }
 
     static String networkName(ClusterState state, String id) {
-        return state.network(id)
-                .map(network -> network.getSpec().getAnnotations().getName())
-                .orElse(id);
+        return state.network(id).map(Names::of).orElse(id);
     }
 }

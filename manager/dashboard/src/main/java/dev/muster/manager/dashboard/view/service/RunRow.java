@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.JobRun;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -50,7 +51,7 @@ public record RunRow(
             case COMPLETE -> Mark.OK;
             default -> JobRuns.isFailure(run) ? Mark.BAD : Mark.OFF;
         };
-        String name = job.getSpec().getAnnotations().getName();
+        String name = Names.of(job);
         var readable =
                 tasks.stream().filter(task -> !isAway(model.state(), task)).toList();
         return new RunRow(

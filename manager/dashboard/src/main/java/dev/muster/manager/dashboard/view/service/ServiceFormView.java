@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.api.label.AutoscaleSpec;
@@ -13,7 +14,6 @@ import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Repository;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UsedBy;
@@ -22,6 +22,7 @@ import dev.muster.manager.dashboard.view.payload.Payload;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.node.usage.ServiceLoad;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.rpc.UserRole;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -94,7 +95,7 @@ public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormV
         String may = role.includes(UserRole.OPERATOR)
                 ? "The plan appears here as you edit. Nothing changes until you save it. "
                 : "You can change the image and the replicas. The rest needs the role operator. ";
-        return (may + Repository.undone(state, Stacks.of(service.getSpec().getAnnotations()))).strip();
+        return (may + Stacks.undone(state, StackDeploys.stackOf(service))).strip();
     }
 
     private static Map<String, FormView.VolumeNote> volumes(
@@ -110,7 +111,7 @@ public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormV
                     .filter(other -> !other.getId().equals(service.getId()) && !name.contains("{{"))
                     .filter(other -> other.getSpec().getTask().getContainer().getMountsList().stream()
                             .anyMatch(mount -> mount.getSource().equals(name)))
-                    .map(UsedBy::name)
+                    .map(Names::of)
                     .toList());
             String inherited = FormView.inherited(service.getSpec(), name);
             notes.put(
@@ -158,8 +159,7 @@ public record ServiceFormView(Summary summary, Optional<ServiceHead> head, FormV
                 names(Stream.concat(
                         state.networks().values().stream()
                                 .filter(network -> !network.getSpec().getIngress() && !network.getPendingDelete())
-                                .map(network ->
-                                        network.getSpec().getAnnotations().getName()),
+                                .map(Names::of),
                         Arrays.stream(PredefinedNetwork.values()).map(PredefinedNetwork::word))));
         objects.values().removeIf(names -> names.size() > MAX_CHOICES);
         return objects;

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.service;
 
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.service.Replicas;
@@ -147,8 +148,7 @@ public record ServiceHead(
 
     private static boolean isUsedBy(ClusterState state, String volumeId, Service service) {
         var volume = Objects.requireNonNull(state.volumes().get(volumeId));
-        return SlotVolumes.services(state, volume)
-                        .contains(service.getSpec().getAnnotations().getName())
+        return SlotVolumes.services(state, volume).contains(Names.of(service))
                 || VolumeRecords.users(state, List.of(volume.getName()), volume.getHome()).stream()
                         .anyMatch(task -> task.getServiceId().equals(service.getId()));
     }

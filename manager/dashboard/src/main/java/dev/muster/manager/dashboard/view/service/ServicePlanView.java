@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.service;
 
+import dev.muster.api.Names;
 import dev.muster.api.PreStartStatus;
 import dev.muster.api.Service;
 import dev.muster.api.TaskTurnover;
@@ -37,7 +38,7 @@ public record ServicePlanView(
     private static final int MAX_NAMES = 10;
 
     public static ServicePlanView ofRestart(PreparedChange.Plan plan, Service service, Map<String, String> fields) {
-        String name = service.getSpec().getAnnotations().getName();
+        String name = Names.of(service);
         return new ServicePlanView(
                 name,
                 "Restart " + name + "?",

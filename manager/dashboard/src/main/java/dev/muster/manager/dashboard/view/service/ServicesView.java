@@ -19,6 +19,7 @@ import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.util.Collections;
 import java.util.Comparator;
@@ -81,9 +82,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 .map(health -> row(model, health, state.service(health.id()).orElseThrow()))
                 .toList();
         Set<String> stacks = new TreeSet<>();
-        state.services()
-                .values()
-                .forEach(service -> stacks.add(Stacks.of(service.getSpec().getAnnotations())));
+        state.services().values().forEach(service -> stacks.add(StackDeploys.stackOf(service)));
         stacks.remove("");
         return new ServicesView(
                 summary(model.services()),
@@ -135,7 +134,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
         return LetterCase.lower(String.join(
                 " ",
                 health.name(),
-                Stacks.of(service.getSpec().getAnnotations()),
+                StackDeploys.stackOf(service),
                 Images.name(service.getSpec().getTask().getContainer().getImage()),
                 health.reason()));
     }
@@ -176,7 +175,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
 
         return new Row(
                 health,
-                Stacks.of(service.getSpec().getAnnotations()),
+                StackDeploys.stackOf(service),
                 status,
                 replaces ? Images.name(before) + " → " + Images.beside(image, before) : Images.name(image),
                 image,

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.stack;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.CopyStatus;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
@@ -69,7 +70,7 @@ public record DataAtRisk(
     static List<DataAtRisk> of(PageModel model, List<Service> services) {
         var users = services.stream()
                 .filter(service -> service.getSpec().getTask().getContainer().getMountsCount() > 0)
-                .map(service -> service.getSpec().getAnnotations().getName())
+                .map(Names::of)
                 .collect(Collectors.toSet());
         if (users.isEmpty()) {
             return List.of();

@@ -5,6 +5,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.manager.consequence.OriginalFiles;
@@ -171,7 +172,7 @@ public record StackView(
                         && isIn(name, network.getSpec().getAnnotations()))
                 .forEach(network -> resources.add(new Resource(
                         "network",
-                        network.getSpec().getAnnotations().getName(),
+                        Names.of(network),
                         network.getErr().isEmpty()
                                 ? network.getIpam().getConfigsList().stream()
                                         .map(config -> config.getSubnet())

@@ -2,13 +2,11 @@ package dev.muster.manager.dashboard.view.stack;
 
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
-import dev.muster.api.Service;
 import dev.muster.api.Stack;
 import dev.muster.manager.dashboard.view.Page;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.service.ServiceSummaries;
 import dev.muster.manager.monitoring.health.Mark;
@@ -56,7 +54,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
         FollowedStacks.all(state).forEach(stack -> stacks.put(stack.getId(), new ArrayList<>()));
         for (ServiceHealth health : model.services()) {
-            String stack = stackOf(state.service(health.id()).orElseThrow());
+            String stack = StackDeploys.stackOf(state.service(health.id()).orElseThrow());
             if (!stack.isEmpty()) {
                 stacks.computeIfAbsent(stack, _ -> new ArrayList<>()).add(health);
             }
@@ -86,9 +84,10 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
             Stream<String> stacks = switch (problem.getTopic()) {
                 case DEPLOY, STACK -> Stream.of(problem.getId());
                 case UPDATE, FAILOVER, FAILED_OVER ->
-                    state.serviceNamed(problem.getName()).stream().map(StacksView::stackOf);
+                    state.serviceNamed(problem.getName()).stream().map(StackDeploys::stackOf);
                 case VOLUME, BACKUP, STANDBY, LOSS ->
-                    uses.getOrDefault(problem.getName(), List.of()).stream().map(use -> stackOf(use.service()));
+                    uses.getOrDefault(problem.getName(), List.of()).stream()
+                            .map(use -> StackDeploys.stackOf(use.service()));
                 default -> Stream.empty();
             };
             stacks.forEach(stack -> worst.putIfAbsent(stack, problem));
@@ -98,10 +97,6 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
 
     private static boolean isOfVolume(HealthProblem problem) {
         return List.of(Topic.VOLUME, Topic.BACKUP, Topic.STANDBY, Topic.LOSS).contains(problem.getTopic());
-    }
-
-    private static String stackOf(Service service) {
-        return Stacks.of(service.getSpec().getAnnotations());
     }
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services, Optional<HealthProblem> worst) {

@@ -9,8 +9,6 @@ import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.query.SlotNames;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -96,6 +94,6 @@ public record TaskFilesView(Summary summary, String task, String name, String pa
     }
 
     private static String encoded(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/");
+        return Query.encoded(path).replace("%2F", "/");
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Explained;
+import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Service;
@@ -212,9 +213,7 @@ public record TaskView(
 
     private static Address address(ClusterState state, NetworkAttachment attachment) {
         return new Address(
-                state.network(attachment.getNetworkId())
-                        .map(network -> network.getSpec().getAnnotations().getName())
-                        .orElse(attachment.getNetworkId()),
+                state.network(attachment.getNetworkId()).map(Names::of).orElse(attachment.getNetworkId()),
                 (attachment.getAddress() + " " + attachment.getAddress6())
                         .replaceAll("/[0-9]+", "")
                         .strip());

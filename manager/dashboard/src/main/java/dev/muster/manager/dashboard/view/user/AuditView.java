@@ -12,8 +12,6 @@ import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.text.Age;
 import dev.muster.stack.grammar.GoDuration;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +95,7 @@ public record AuditView(
     public String link(int page) {
         return filters.entrySet().stream()
                         .filter(filter -> !filter.getValue().isBlank())
-                        .map(filter -> filter.getKey() + "="
-                                + URLEncoder.encode(filter.getValue(), StandardCharsets.UTF_8) + "&")
+                        .map(filter -> filter.getKey() + "=" + Query.encoded(filter.getValue()) + "&")
                         .sorted()
                         .collect(Collectors.joining("", "?", ""))
                 + "page=" + page;

@@ -9,7 +9,6 @@ import dev.muster.manager.service.placement.VolumeUsers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A cluster volume in the list of volumes. Pure. */
 public record ClusterVolumeRow(String name, Mark mark, String status, String nodes, UsedBy users, String driver) {
@@ -20,12 +19,9 @@ public record ClusterVolumeRow(String name, Mark mark, String status, String nod
                         volume.getId(),
                         ClusterVolumes.obstacle(volume).isPresent() ? Mark.WARN : Mark.OK,
                         ClusterVolumes.status(volume),
-                        volume.getAttachmentsList().stream()
-                                .map(CsiAttachment::getHostname)
-                                .collect(Collectors.joining(", ")),
+                        Words.join(volume.getAttachmentsList(), CsiAttachment::getHostname),
                         UsedBy.of(users.of(volume).stream()
                                 .map(user -> user.task().getServiceName())
-                                .distinct()
                                 .toList()),
                         volume.getSpec().getDriver().getName()))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view.volume;
 
+import dev.muster.api.Names;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Volume;
@@ -194,7 +195,7 @@ public record VolumeCopies(
                 offers,
                 offers.actions(state, volume, ways),
                 UsedBy.of(group.uses().stream()
-                        .map(use -> UsedBy.name(use.service()))
+                        .map(use -> Names.of(use.service()))
                         .toList()),
                 Words.few(group.names().stream()
                         .filter(name -> !name.equals(volume.getName()))

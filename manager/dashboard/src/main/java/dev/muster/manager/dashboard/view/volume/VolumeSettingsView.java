@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.manager.dashboard.form.VolumeForm;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -42,7 +43,7 @@ public record VolumeSettingsView(Summary summary, String name, Optional<FormView
                 .flatMap(service -> source(state, service, name).stream()
                         .map(source -> new User(service, new VolumeForm.Use(service.getSpec(), source))))
                 .sorted(Comparator.comparing((User user) -> user.use().labels().isEmpty())
-                        .thenComparing(user -> UsedBy.name(user.service())))
+                        .thenComparing(user -> Names.of(user.service())))
                 .toList();
         String title = "Backups of " + name;
         if (users.isEmpty() || users.size() > MAX_SERVICES) {
@@ -53,8 +54,8 @@ public record VolumeSettingsView(Summary summary, String name, Optional<FormView
             return Optional.of(
                     new VolumeSettingsView(new Summary(Mark.NEUTRAL, title, reason, title), name, Optional.empty()));
         }
-        var names = UsedBy.of(
-                users.stream().map(user -> UsedBy.name(user.service())).toList());
+        var names =
+                UsedBy.of(users.stream().map(user -> Names.of(user.service())).toList());
         return Optional.of(new VolumeSettingsView(
                 new Summary(
                         Mark.NEUTRAL,
@@ -93,8 +94,8 @@ public record VolumeSettingsView(Summary summary, String name, Optional<FormView
                 + (source.equals(name) ? "" : "The settings apply to the volumes of all tasks. ")
                 + (users.stream().map(user -> user.use().labels()).distinct().count() == 1
                         ? ""
-                        : "The services have different settings for it. These are those of "
-                                + UsedBy.name(first.service()) + "; all get what you edit.");
+                        : "The services have different settings for it. These are those of " + Names.of(first.service())
+                                + "; all get what you edit.");
         return new FormView(
                 "/volumes/" + name,
                 users.stream()

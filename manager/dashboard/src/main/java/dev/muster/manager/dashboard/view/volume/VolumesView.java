@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view.volume;
 
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Mount;
+import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Service;
@@ -169,7 +170,7 @@ public record VolumesView(
                 driver(name, services),
                 locations.stream().limit(MAX_NODES).toList(),
                 Math.max(0, locations.size() - MAX_NODES),
-                UsedBy.of(services.stream().map(UsedBy::name).toList()),
+                UsedBy.of(services.stream().map(Names::of).toList()),
                 Stream.concat(
                                 use.records().stream()
                                         .flatMap(

@@ -15,7 +15,6 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.cluster.Overview;
 import dev.muster.manager.dashboard.view.node.Drain;
@@ -31,6 +30,7 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import dev.muster.manager.storage.FailoverCluster;
+import dev.muster.stack.convert.Namespace;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,7 +66,7 @@ class HeadlineTest {
     }
 
     private static ServiceSpec.Builder inStack(ServiceSpec.Builder spec) {
-        spec.getAnnotationsBuilder().putLabels(Stacks.LABEL, "shop");
+        spec.getAnnotationsBuilder().putLabels(Namespace.LABEL, "shop");
         return spec;
     }
 
