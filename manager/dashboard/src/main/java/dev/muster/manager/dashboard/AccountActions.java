@@ -50,13 +50,12 @@ record AccountActions(Calls calls) {
     private Html offer(Form form) {
         var key = FactorKey.of(calls.offerSecondFactor());
         var fields = Map.of("began", form.text("began"));
-        return new Html(
-                Pages.write(out -> JtefactorDialogGenerated.render(out, null, key, fields, form.has("replace"))));
+        return Html.of(out -> JtefactorDialogGenerated.render(out, null, key, fields, form.has("replace")));
     }
 
     private Html setUp(Form form) {
         var codes = calls.setUpOwnSecondFactor(form.text("present"), proof(form), began(form));
-        return new Html(Pages.write(out -> JterecoveryCodesGenerated.render(out, null, codes)));
+        return Html.of(out -> JterecoveryCodesGenerated.render(out, null, codes));
     }
 
     private Done turnOff(Form form) {

@@ -23,23 +23,14 @@ import java.util.stream.Stream;
  * The actions on the pages. Each action is {@code POST /do/NAME}, handled by a class for its kind of object. It makes
  * the same call as the command line, with the version that the page showed: if the object has changed since, nothing
  * happens. Any thread.
+ *
+ * @param changed runs after each action that is not a plan
  */
-final class Actions {
+record Actions(Router router, Supplier<Control> control, Runnable changed) {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** Forms may contain stack files, and 5 MB of files that these name, as base64. */
     private static final int MAX_FORM_BYTES = 8 * 1024 * 1024;
-
-    private final Router router;
-    private final Supplier<Control> control;
-    private final Runnable changed;
-
-    /** @param changed runs after each action that is not a plan */
-    Actions(Router router, Supplier<Control> control, Runnable changed) {
-        this.router = router;
-        this.control = control;
-        this.changed = changed;
-    }
 
     /** Adds all actions that need only the calls. */
     static Router addTo(Router router, Supplier<Control> control, Runnable changed) {

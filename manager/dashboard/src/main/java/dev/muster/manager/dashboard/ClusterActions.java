@@ -12,7 +12,6 @@ import dev.muster.api.Node;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.HealthCalls;
-import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
@@ -25,7 +24,6 @@ import dev.muster.rpc.UserRole;
 
 /** Actions on the cluster itself. One request. */
 record ClusterActions(Calls calls) {
-    private static final String REPLACE = "replace the root";
 
     static void addTo(Actions actions) {
         actions.of(ClusterActions::new, "")
@@ -65,11 +63,11 @@ record ClusterActions(Calls calls) {
                         .map(manager -> manager.getAddress())
                         .findFirst()
                         .orElse("MANAGER:2377");
-        return new Html(Pages.write(out -> JtetokensGenerated.render(
+        return Html.of(out -> JtetokensGenerated.render(
                 out,
                 null,
                 "muster swarm join --token " + cluster.getWorkerToken() + " " + address,
-                "muster swarm join --token " + cluster.getManagerToken() + " " + address)));
+                "muster swarm join --token " + cluster.getManagerToken() + " " + address));
     }
 
     private Cluster update(Form form, UpdateClusterRequest.Builder request) {
@@ -89,9 +87,7 @@ record ClusterActions(Calls calls) {
     }
 
     private Done rotateRoot(Form form) {
-        if (!form.text("name").strip().equals(REPLACE)) {
-            throw new HttpFailure(400, "What you typed is not “" + REPLACE + "”. Nothing was changed.");
-        }
+        form.requirePhrase("replace the root");
         ClusterSpec.Builder spec = cluster().getCluster().getSpec().toBuilder()
                 .clearSigningCaCertificatePem()
                 .clearSigningCaKeyPem();

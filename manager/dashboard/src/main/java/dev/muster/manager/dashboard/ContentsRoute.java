@@ -4,7 +4,6 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.http.Exchange;
-import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.page.JtehostNetworksGenerated;
 import dev.muster.manager.dashboard.page.JtenodeContentsGenerated;
 import dev.muster.manager.dashboard.view.node.ContentsView;
@@ -22,14 +21,13 @@ record ContentsRoute(DashboardContext context) {
                 .setNode(exchange.pathParameter("node"))
                 .setNetworks(true);
         try {
-            var contents = new Calls(context.control().get(), exchange.caller())
-                    .call(ControlCalls.nodeContents(), request.build());
-            Pages.respond(exchange, Pages.write(out -> JtehostNetworksGenerated.render(out, null, contents, "")));
+            var contents = context.calls(exchange).call(ControlCalls.nodeContents(), request.build());
+            Pages.respond(exchange, out -> JtehostNetworksGenerated.render(out, null, contents, ""));
         } catch (RpcFailure failure) {
             Pages.respond(
                     exchange,
-                    Pages.write(out -> JtehostNetworksGenerated.render(
-                            out, null, NodeContents.getDefaultInstance(), Words.sentence(failure.text()))));
+                    out -> JtehostNetworksGenerated.render(
+                            out, null, NodeContents.getDefaultInstance(), Words.sentence(failure.text())));
         }
     }
 
@@ -37,10 +35,8 @@ record ContentsRoute(DashboardContext context) {
         String node = exchange.pathParameter("node");
         ContentsView view;
         try {
-            var contents = new Calls(context.control().get(), exchange.caller())
-                    .call(
-                            ControlCalls.nodeContents(),
-                            NodeContentsRequest.newBuilder().setNode(node).build());
+            var request = NodeContentsRequest.newBuilder().setNode(node).build();
+            var contents = context.calls(exchange).call(ControlCalls.nodeContents(), request);
             view = ContentsView.of(
                     contents, exchange.query("q").orElse(""), context.clock().instant());
         } catch (RpcFailure failure) {
@@ -52,6 +48,6 @@ record ContentsRoute(DashboardContext context) {
             return;
         }
         boolean may = exchange.caller().role().includes(UserRole.OPERATOR);
-        Pages.respond(exchange, Pages.write(out -> JtenodeContentsGenerated.render(out, null, view, node, may)));
+        Pages.respond(exchange, out -> JtenodeContentsGenerated.render(out, null, view, node, may));
     }
 }

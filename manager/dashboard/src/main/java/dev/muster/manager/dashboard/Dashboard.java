@@ -75,18 +75,19 @@ public final class Dashboard implements Handler {
                 .add("POST", "/invited", PUBLIC, logins::acceptInvitation)
                 .add("POST", "/provider", PUBLIC, logins::leaveForProvider);
         var cache = new PageCache(context);
+        var contents = new ContentsRoute(context);
         Rule exec = ControlCalls.exec().rule().named("UseTerminal");
         new Pages(cache, context, exchange -> identities.reader(exchange)).addTo(router);
         new TaskParts(context).addTo(router);
         RecipeActions.addTo(new Actions(router, context.control(), cache::clear), context.views(), random);
         Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
-                .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)
+                .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), contents::send)
                 .add(
                         "GET",
                         "/contents/{node}/networks",
                         ControlCalls.nodeContents().rule(),
-                        new ContentsRoute(context)::sendNetworks)
+                        contents::sendNetworks)
                 .add("POST", "/lines", ControlCalls.serviceLogs().rule().recording(Recorded.NOTHING), tickets::issue)
                 .add("POST", "/terminal/{task}", exec, tickets::issue)
                 .add(

@@ -1,6 +1,8 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.http.Exchange;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Freshness;
@@ -23,4 +25,9 @@ public record DashboardContext(
         Supplier<Control> control,
         String host,
         Supplier<Freshness.Contact> contact,
-        InstantSource clock) {}
+        InstantSource clock) {
+    /** The calls of the user who has sent the request. */
+    Calls calls(Exchange exchange) {
+        return new Calls(control.get(), exchange.caller());
+    }
+}

@@ -192,7 +192,7 @@ record Deployment(Calls calls) {
         return calls.keptStack(form.text("stack").strip());
     }
 
-    private static String fingerprint(Form form) {
+    static String fingerprint(Form form) {
         return form.without(name -> name.equals("previewed")).fingerprint();
     }
 

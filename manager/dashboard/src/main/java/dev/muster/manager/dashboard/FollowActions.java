@@ -27,7 +27,6 @@ import java.util.function.Supplier;
 
 /** Actions on the repository that a stack follows. Stored values of variables go into a deploy, and into no answer. One request. */
 record FollowActions(Calls calls) {
-    private static final String PREVIEWED = "previewed";
 
     static void addTo(Actions actions) {
         Rule rule = FollowCalls.follow().rule();
@@ -63,17 +62,17 @@ record FollowActions(Calls calls) {
                         .build(),
                 warnings,
                 List.of(),
-                unchanged ? "" : fingerprint(form) + preview.plan().getPlanId(),
+                unchanged ? "" : Deployment.fingerprint(form) + preview.plan().getPlanId(),
                 preview.specs(),
                 text -> hidden.apply(preview.hidden().apply(text)));
-        return new Html(Pages.write(
-                out -> JtefollowPlanGenerated.render(out, null, FollowCalls.shortCommit(preview.commit()), plan)));
+        return Html.of(
+                out -> JtefollowPlanGenerated.render(out, null, FollowCalls.shortCommit(preview.commit()), plan));
     }
 
     /** Does exactly what was previewed. */
     private Done follow(Form form) {
-        String fingerprint = fingerprint(form);
-        String previewed = form.optional(PREVIEWED).orElse("");
+        String fingerprint = Deployment.fingerprint(form);
+        String previewed = form.optional("previewed").orElse("");
         if (!previewed.startsWith(fingerprint) || previewed.equals(fingerprint)) {
             throw new HttpFailure(409, "The settings have changed since the preview. Show the changes again.");
         }
@@ -84,10 +83,6 @@ record FollowActions(Calls calls) {
         return new Done(request.getName() + " follows its repository, from commit "
                         + FollowCalls.shortCommit(done.getCommit()) + ".")
                 .thenGoTo("/stacks/" + request.getName());
-    }
-
-    private static String fingerprint(Form form) {
-        return form.without(PREVIEWED::equals).fingerprint();
     }
 
     /** Stored variables keep their values, unless the form replaces or removes them. */
@@ -163,7 +158,7 @@ record FollowActions(Calls calls) {
                         .setName(stack.getId()),
                 "");
         String path = Following.WEBHOOK_PATH + stack.getWebhookToken();
-        return new Html(Pages.write(out -> JtewebhookGenerated.render(out, null, stack.getId(), path)));
+        return Html.of(out -> JtewebhookGenerated.render(out, null, stack.getId(), path));
     }
 
     private Done unfollow(Form form) {

@@ -94,6 +94,13 @@ record Form(Map<String, String> fields) {
         }
     }
 
+    /** Refuses unless the user has typed these words. */
+    void requirePhrase(String phrase) {
+        if (!text("name").strip().equals(phrase)) {
+            throw new HttpFailure(400, "What you typed is not “" + phrase + "”. Nothing was changed.");
+        }
+    }
+
     /**
      * Refuses to go on if the object has changed since it was shown.
      *

@@ -14,20 +14,16 @@ final class LineRateLimit {
     }
 
     boolean allows(Instant now) {
-        begin(now);
+        if (now.getEpochSecond() != second) {
+            second = now.getEpochSecond();
+            passed = 0;
+        }
         if (passed < maxPerSecond) {
             passed++;
             return true;
         }
         leftOut++;
         return false;
-    }
-
-    private void begin(Instant now) {
-        if (now.getEpochSecond() != second) {
-            second = now.getEpochSecond();
-            passed = 0;
-        }
     }
 
     /** The number of lines dropped in completed seconds since the last call. */

@@ -8,7 +8,6 @@ import dev.muster.api.log.LogText;
 import dev.muster.api.text.ShownText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
 import java.io.BufferedWriter;
@@ -60,7 +59,7 @@ final class LogFile {
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try {
-            new Calls(context.control().get(), exchange.caller()).logs(request, response -> {
+            context.calls(exchange).logs(request, response -> {
                 response.getMessagesList().forEach(lines::add);
                 if (!response.getWarning().isEmpty()) {
                     warnings.add(response.getWarning());

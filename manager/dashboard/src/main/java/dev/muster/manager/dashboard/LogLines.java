@@ -73,7 +73,7 @@ final class LogLines {
                 exchange.query("follow").isPresent() ? live.open() : exchange.stream(200, "application/x-ndjson")) {
             var writer = new LineWriter(out, context.views().of(exchange.caller()), query.search());
             try {
-                var calls = new Calls(context.control().get(), exchange.caller());
+                var calls = context.calls(exchange);
                 NewestLines page = page(
                         calls,
                         query.selector(),

@@ -82,7 +82,7 @@ record ObjectActions(Calls calls) {
                 .setSizes(true);
         var found = calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList();
         VolumeSize size = VolumeSize.of(form.text("volume"), form.text("host"), found);
-        return new Html(Pages.write(out -> JtevolumeSizeGenerated.render(out, null, size)));
+        return Html.of(out -> JtevolumeSizeGenerated.render(out, null, size));
     }
 
     /** Asks for the volume's name only if the node says that nothing uses it. */
@@ -97,7 +97,7 @@ record ObjectActions(Calls calls) {
                 calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList());
         var fields = Map.of("node", node, "host", host, "volume", name);
         String needed = form.optional("needed").orElse("");
-        return new Html(Pages.write(out -> JtevolumeRemoveGenerated.render(out, null, fields, obstacle, needed)));
+        return Html.of(out -> JtevolumeRemoveGenerated.render(out, null, fields, obstacle, needed));
     }
 
     private Done removeVolume(Form form) {

@@ -1,7 +1,9 @@
 package dev.muster.manager.dashboard;
 
+import gg.jte.html.OwaspHtmlTemplateOutput;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The result of an action. */
 sealed interface Outcome {
@@ -36,5 +38,9 @@ sealed interface Outcome {
     }
 
     /** HTML to show: a part of the page, or information that the user needs now. */
-    record Html(String html) implements Outcome {}
+    record Html(String html) implements Outcome {
+        static Html of(Consumer<OwaspHtmlTemplateOutput> template) {
+            return new Html(Pages.write(template));
+        }
+    }
 }

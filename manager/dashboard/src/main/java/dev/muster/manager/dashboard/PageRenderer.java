@@ -18,6 +18,8 @@ import dev.muster.manager.dashboard.page.JtenotFoundGenerated;
 import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
+import dev.muster.manager.dashboard.page.JterecipeGenerated;
+import dev.muster.manager.dashboard.page.JterecipesGenerated;
 import dev.muster.manager.dashboard.page.JteregistriesGenerated;
 import dev.muster.manager.dashboard.page.JteroutesGenerated;
 import dev.muster.manager.dashboard.page.JteserviceFormGenerated;
@@ -62,6 +64,8 @@ import dev.muster.manager.dashboard.view.node.NodeView;
 import dev.muster.manager.dashboard.view.node.NodesView;
 import dev.muster.manager.dashboard.view.payload.PayloadView;
 import dev.muster.manager.dashboard.view.payload.PayloadsView;
+import dev.muster.manager.dashboard.view.recipe.Recipe;
+import dev.muster.manager.dashboard.view.recipe.RecipeView;
 import dev.muster.manager.dashboard.view.service.CanaryComparison;
 import dev.muster.manager.dashboard.view.service.ReleasesView;
 import dev.muster.manager.dashboard.view.service.ServiceFormView;
@@ -192,6 +196,17 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String deploy() {
         return render(JtedeployGenerated::render, DeployView.of(model, request.name(), seesValues()));
+    }
+
+    String recipes() {
+        if (isList()) {
+            return render(JterecipesGenerated::render, RecipeView.ofList(model.state()));
+        }
+        Recipe recipe = Recipe.named(request.name())
+                .orElseThrow(() -> new HttpFailure(404, "There is no recipe " + request.name()));
+        return render(
+                (out, html, frame, view) -> JterecipeGenerated.render(out, html, frame, view, recipe),
+                RecipeView.of(model.state(), recipe));
     }
 
     String nodes() {

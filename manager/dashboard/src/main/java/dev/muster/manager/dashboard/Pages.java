@@ -10,19 +10,14 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
 import dev.muster.manager.dashboard.page.JtenextTimesGenerated;
-import dev.muster.manager.dashboard.page.JterecipeGenerated;
-import dev.muster.manager.dashboard.page.JterecipesGenerated;
 import dev.muster.manager.dashboard.page.JtesearchResultsGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.session.Reader;
-import dev.muster.manager.dashboard.view.Frame;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.form.NextTimes;
 import dev.muster.manager.dashboard.view.logs.LogSearch;
-import dev.muster.manager.dashboard.view.recipe.Recipe;
-import dev.muster.manager.dashboard.view.recipe.RecipeView;
 import dev.muster.manager.dashboard.view.search.SearchView;
 import dev.muster.manager.text.Age;
 import dev.muster.rpc.ObjectType;
@@ -64,7 +59,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         add(router, "tasks", all, PageRenderer::task);
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);
-        add(router, "recipes", all, Pages::recipes);
+        add(router, "recipes", all, PageRenderer::recipes);
         add(router, "nodes", all, PageRenderer::nodes);
         add(router, "health", all, PageRenderer::health);
         add(router, "settings", all, PageRenderer::settings);
@@ -101,21 +96,6 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
     private void add(Router router, String page, Rule rule, Function<PageRenderer, String> render) {
         router.add("GET", PREFIX + page, rule, unnamed(page, render));
         router.add("GET", PREFIX + page + "/{name...}", rule, named(page, render));
-    }
-
-    private static String recipes(PageRenderer page) {
-        String name = page.request().name();
-        var recipe = Recipe.named(name);
-        if (recipe.isEmpty() && !name.isEmpty()) {
-            throw new HttpFailure(404, "There is no recipe " + name);
-        }
-        var state = page.model().state();
-        var view = recipe.map(one -> RecipeView.of(state, one)).orElseGet(() -> RecipeView.ofList(state));
-        var frame =
-                Frame.of(page.model(), "recipes", page.host(), page.request().role(), view.summary(), page.freshness());
-        return write(out -> recipe.ifPresentOrElse(
-                one -> JterecipeGenerated.render(out, null, frame, view, one),
-                () -> JterecipesGenerated.render(out, null, frame, view)));
     }
 
     private Handler unnamed(String page, Function<PageRenderer, String> render) {
@@ -171,7 +151,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                 exchange.query("schedule").orElse(""),
                 exchange.query("zone").orElse(""),
                 context.clock().instant());
-        respond(exchange, write(out -> JtenextTimesGenerated.render(out, null, times)));
+        respond(exchange, out -> JtenextTimesGenerated.render(out, null, times));
     }
 
     /** Sends a page that differs from session to session. */
@@ -224,7 +204,11 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         }
     }
 
-    static void respond(Exchange exchange, String html) throws IOException {
+    static void respond(Exchange exchange, Consumer<OwaspHtmlTemplateOutput> template) throws IOException {
+        respond(exchange, write(template));
+    }
+
+    private static void respond(Exchange exchange, String html) throws IOException {
         Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -50,8 +50,8 @@ record PruneActions(Calls calls) {
                 .forEach(option -> command.append(" --").append(option));
         command.append(' ').append(form.text("reference"));
         var view = PruneView.of(host(form), plan);
-        return new Html(Pages.write(
-                out -> JtenodePruneGenerated.render(out, null, view, fields, command.toString(), losesData(order))));
+        return Html.of(
+                out -> JtenodePruneGenerated.render(out, null, view, fields, command.toString(), losesData(order)));
     }
 
     private static boolean losesData(PruneNodeRequest order) {
@@ -73,6 +73,6 @@ record PruneActions(Calls calls) {
             form.requireConfirmation(host);
         }
         var view = PruneView.of(host, calls.call(ControlCalls.pruneNode(), order));
-        return new Html(Pages.write(out -> JtenodePrunedGenerated.render(out, null, view)));
+        return Html.of(out -> JtenodePrunedGenerated.render(out, null, view));
     }
 }

@@ -1,8 +1,5 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.ListSecretsRequest;
-import dev.muster.api.Secret;
-import dev.muster.api.call.ControlCalls;
 import dev.muster.api.text.SyntaxFailure;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
@@ -61,18 +58,13 @@ record ReceiverForms(Calls calls, Form form, List<String> receivers) {
         if (content.isEmpty()) {
             return new SettingSecret(name, "", Optional.empty());
         }
-        var secrets = calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
-                .getSecretsList();
+        var secrets = SettingSecret.all(calls);
         if (name.isEmpty()) {
             name = usualName;
-            for (int number = 2; isTaken(secrets, name); number++) {
+            for (int number = 2; SettingSecret.named(secrets, name).isPresent(); number++) {
                 name = usualName + "-" + number;
             }
         }
         return SettingSecret.of(secrets, name, content, receivers.contains(name));
-    }
-
-    private static boolean isTaken(List<Secret> secrets, String name) {
-        return SettingSecret.named(secrets, name).isPresent();
     }
 }

@@ -53,23 +53,23 @@ record RecipeActions(Calls calls, Views.View cluster, SecureRandom random) {
     private Html plan(Form form) {
         var refusal = refusal(form);
         if (refusal.isPresent()) {
-            return new Html(Pages.write(out -> JterecipeRefusalGenerated.render(
+            return Html.of(out -> JterecipeRefusalGenerated.render(
                     out,
                     null,
                     PlanView.waiting(refusal.get().text()),
-                    refusal.get().volume())));
+                    refusal.get().volume()));
         }
         Form editor = withoutPasswords(form);
         PlanView plan = new Deployment(calls).preview(editor).plan();
         if (plan.previewed().isEmpty()) {
-            return new Html(Pages.write(out -> JterecipeRefusalGenerated.render(out, null, plan, "")));
+            return Html.of(out -> JterecipeRefusalGenerated.render(out, null, plan, ""));
         }
         boolean lacksCertificate = recipe(form) == Recipe.APP
                 && !SetupStep.certificates(cluster.state()).done();
         var fields = new TreeMap<>(form.fields());
         fields.put(PREVIEWED, plan.previewed());
-        return new Html(Pages.write(out -> JterecipePlanGenerated.render(
-                out, null, stack(form), fields, plan, editor.text("file"), lacksCertificate)));
+        return Html.of(out -> JterecipePlanGenerated.render(
+                out, null, stack(form), fields, plan, editor.text("file"), lacksCertificate));
     }
 
     /** Does what was previewed. The plan's id does not depend on the passwords, which exist only from here on. */
@@ -90,8 +90,7 @@ record RecipeActions(Calls calls, Views.View cluster, SecureRandom random) {
         String message = new Deployment(calls).deploy(new Form(fields));
         return passwords.isEmpty()
                 ? new Done(message + " " + recipe.access()).thenGoTo("/stacks/" + stack(form))
-                : new Html(Pages.write(
-                        out -> JterecipePasswordsGenerated.render(out, null, stack(form), recipe, passwords)));
+                : Html.of(out -> JterecipePasswordsGenerated.render(out, null, stack(form), recipe, passwords));
     }
 
     /** Hexadecimal, so that it needs no quoting in a URL or a configuration file. */

@@ -95,7 +95,7 @@ record ServiceActions(Calls calls) {
 
     /** The list for a dialog that is already open. */
     static Html list(List<Consequence> consequences) {
-        return new Html(Pages.write(out -> JteconsequencesGenerated.render(out, null, Effect.withTasks(consequences))));
+        return Html.of(out -> JteconsequencesGenerated.render(out, null, Effect.withTasks(consequences)));
     }
 
     private Html planScale(Form form) {
@@ -108,7 +108,7 @@ record ServiceActions(Calls calls) {
         var effects =
                 new ArrayList<>(Effect.withTasks(calls.preview(request.build()).consequences()));
         effects.addAll(file(service, request.getSpec()).effects());
-        return new Html(Pages.write(out -> JteconsequencesGenerated.render(out, null, effects)));
+        return Html.of(out -> JteconsequencesGenerated.render(out, null, effects));
     }
 
     private StackFileChange file(Service before, ServiceSpec after) {
@@ -245,7 +245,7 @@ record ServiceActions(Calls calls) {
                         .setId(service.getId())
                         .setName(Names.of(service)),
                 form.text("variable"));
-        return new Html(Pages.write(out -> JtevalueGenerated.render(out, null, value)));
+        return Html.of(out -> JtevalueGenerated.render(out, null, value));
     }
 
     private Done remove(Form form) {

@@ -201,11 +201,11 @@ record ServiceFormActions(Calls calls) {
     }
 
     static Html nothing(String reason) {
-        return new Html(Pages.write(out -> JteformAdviceGenerated.render(out, null, reason)));
+        return Html.of(out -> JteformAdviceGenerated.render(out, null, reason));
     }
 
     static Html html(FormPlanView view) {
-        return new Html(Pages.write(out -> JteformPlanGenerated.render(out, null, view)));
+        return Html.of(out -> JteformPlanGenerated.render(out, null, view));
     }
 
     static Map<String, String> planned(Form form, PreparedChange.Plan plan) {
@@ -213,12 +213,12 @@ record ServiceFormActions(Calls calls) {
     }
 
     static Html html(ServicePlanView view) {
-        return new Html(Pages.write(out -> JteservicePlanGenerated.render(out, null, view)));
+        return Html.of(out -> JteservicePlanGenerated.render(out, null, view));
     }
 
     /** @param texts by the name of a field or a row; the empty name stands for the whole form */
     static Html mistakes(Map<String, String> texts) {
-        return new Html(Pages.write(out -> JteformMistakesGenerated.render(out, null, texts)));
+        return Html.of(out -> JteformMistakesGenerated.render(out, null, texts));
     }
 
     static boolean isSeen(Form form, PreparedChange.Plan plan) {

@@ -38,8 +38,7 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
             return new SettingSecret(typed, "", Optional.empty());
         }
         var name = typed.isEmpty() ? field.replaceFirst("-secret$", "") : typed;
-        var secrets = calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance());
-        return of(secrets.getSecretsList(), name, content, name.equalsIgnoreCase(used));
+        return of(all(calls), name, content, name.equalsIgnoreCase(used));
     }
 
     /** Refuses to replace one of these secrets, unless the setting already has it: {@code used}. */
@@ -52,6 +51,11 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
                             + " only this name to use the secret as it is.");
         }
         return new SettingSecret(name, content, existing);
+    }
+
+    static List<Secret> all(Calls calls) {
+        return calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
+                .getSecretsList();
     }
 
     static Optional<Secret> named(List<Secret> secrets, String name) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtesettingsPlanGenerated;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import java.util.List;
@@ -19,7 +20,7 @@ record SettingsPlan(String title, List<PlanView.Field> changes, List<String> war
         if (form.optional("review").orElse(fingerprint).equals(fingerprint)) {
             return save.get();
         }
-        return new Outcome.Html(Pages.write(out -> JtesettingsPlanGenerated.render(
-                out, null, title, changes, warnings, command, form.text("form"), fingerprint)));
+        return Html.of(out -> JtesettingsPlanGenerated.render(
+                out, null, title, changes, warnings, command, form.text("form"), fingerprint));
     }
 }

@@ -12,7 +12,6 @@ import dev.muster.api.TerminalSize;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.WebSocket;
-import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.query.SlotNames;
@@ -100,7 +99,7 @@ final class Shell {
             order.addAllCommand(USUAL);
         }
         describe(order.getTask());
-        try (var command = new Calls(context.control().get(), exchange.caller()).exec(order.build())) {
+        try (var command = context.calls(exchange).exec(order.build())) {
             opened = true;
             exchange.onClientGone(() -> room.release(WINDOW));
             exchange.onClientGone(command::close);

@@ -39,10 +39,10 @@ record StackActions(Calls calls) {
 
     private Html preview(Form form) {
         Deployment.Preview preview = new Deployment(calls).preview(form);
-        return new Html(Pages.write(out -> {
+        return Html.of(out -> {
             JteplanGenerated.render(out, null, preview.plan(), preview.keeping());
             JtestackInputsGenerated.render(out, null, preview.inputs(), preview.secrets());
-        }));
+        });
     }
 
     private Done deploy(Form form) {
@@ -54,7 +54,7 @@ record StackActions(Calls calls) {
         var key = calls.call(
                 StackKeyCalls.get(),
                 GetStackKeyRequest.newBuilder().setName(stack).build());
-        return new Html(Pages.write(out -> JtestackKeyGenerated.render(out, null, stack, key)));
+        return Html.of(out -> JtestackKeyGenerated.render(out, null, stack, key));
     }
 
     private static RollBackStackRequest.Builder rollback(Form form) {
@@ -74,8 +74,8 @@ record StackActions(Calls calls) {
         var history = calls.call(
                 ReleaseCalls.stackHistory(),
                 StackHistoryRequest.newBuilder().setName(form.text("stack")).build());
-        return new Html(Pages.write(out -> JtestackRollbackGenerated.render(
-                out, null, form.text("stack"), shown.getTo(), attempt.current(), plan, history.getDeploysList())));
+        return Html.of(out -> JtestackRollbackGenerated.render(
+                out, null, form.text("stack"), shown.getTo(), attempt.current(), plan, history.getDeploysList()));
     }
 
     private Done rollBack(Form form) {

@@ -11,6 +11,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetargetPasswordsGenerated;
 import dev.muster.manager.dashboard.view.deploy.PlanView;
 import dev.muster.manager.dashboard.view.settings.TargetKind;
@@ -128,17 +129,15 @@ record TargetActions(Calls calls) {
         }
         var passwords = response.getPasswords();
         return response.hasPasswords()
-                ? new Outcome.Html(Pages.write(out -> JtetargetPasswordsGenerated.render(
-                        out, null, request.getAddress(), passwords.getVolumes(), passwords.getState())))
+                ? Html.of(out -> JtetargetPasswordsGenerated.render(
+                        out, null, request.getAddress(), passwords.getVolumes(), passwords.getState()))
                 : new Done("Backups go to " + request.getAddress() + ". The passwords are "
                         + (request.hasPasswords() ? "those that you typed." : "the same as before."));
     }
 
     private Outcome remove(Form form) {
         var _ = shown(form);
-        if (!form.text("name").strip().equals("stop all backups")) {
-            throw new HttpFailure(400, "What you typed is not “stop all backups”. Nothing was changed.");
-        }
+        form.requirePhrase("stop all backups");
         calls.call(StorageCalls.removeBackupTarget(), RemoveBackupTargetRequest.getDefaultInstance());
         return new Done(
                 "The backup target was removed from the cluster. The backups still exist, and you need their passwords to read them.");

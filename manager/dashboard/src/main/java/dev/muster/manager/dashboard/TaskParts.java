@@ -46,7 +46,7 @@ record TaskParts(DashboardContext context) {
     private void add(Router router, String name, Rule rule, Part part) {
         router.add("GET", "/task/{task}/" + name, rule, exchange -> {
             try {
-                part.send(new Calls(context.control().get(), exchange.caller()), exchange);
+                part.send(context.calls(exchange), exchange);
             } catch (RpcFailure failure) {
                 throw new HttpFailure(failure.code().httpStatus(), failure.text());
             }
@@ -58,8 +58,8 @@ record TaskParts(DashboardContext context) {
                 exchange.pathParameter("task"),
                 health -> Pages.respond(
                         exchange,
-                        Pages.write(out -> JtetaskHealthGenerated.render(
-                                out, null, health, context.clock().instant()))));
+                        out -> JtetaskHealthGenerated.render(
+                                out, null, health, context.clock().instant())));
     }
 
     private static void lastLine(Calls calls, Exchange exchange) throws IOException {
@@ -76,7 +76,7 @@ record TaskParts(DashboardContext context) {
                 .map(text -> text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text)
                 .findFirst()
                 .orElse("");
-        Pages.respond(exchange, Pages.write(out -> JtelastLineGenerated.render(out, null, line, all.getWarning())));
+        Pages.respond(exchange, out -> JtelastLineGenerated.render(out, null, line, all.getWarning()));
     }
 
     private void file(Calls calls, Exchange exchange) throws IOException {
@@ -89,8 +89,8 @@ record TaskParts(DashboardContext context) {
                 request,
                 file -> Pages.respond(
                         exchange,
-                        Pages.write(out -> JtetaskFileGenerated.render(
-                                out, null, request, file, context.clock().instant()))));
+                        out -> JtetaskFileGenerated.render(
+                                out, null, request, file, context.clock().instant())));
     }
 
     /** A failure leaves the response without its end, so that no browser saves a part as the whole file. */

@@ -56,7 +56,7 @@ record UserActions(Calls calls) {
     private Html invite(String name) {
         String code = calls.invite(name);
         String link = "/#for=" + Query.encoded(name) + "&invitation=" + code;
-        return new Html(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
+        return Html.of(out -> JteinvitationGenerated.render(out, null, name, link));
     }
 
     private Done role(Form form) {

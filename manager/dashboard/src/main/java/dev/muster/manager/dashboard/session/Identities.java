@@ -27,9 +27,7 @@ public final class Identities implements Gate.Callers {
         if (caller.isPresent()) {
             return caller.get();
         }
-        if (!maySignIn(exchange)) {
-            throw notThroughProxy();
-        }
+        requireProxyIfAny(exchange);
         return sessions.caller(exchange, address).orElseThrow(() -> new HttpFailure(401, "sign in first"));
     }
 
@@ -39,13 +37,6 @@ public final class Identities implements Gate.Callers {
                 exchange.caller().name(),
                 isKnownByProxy(exchange) ? Optional.empty() : sessions.session(exchange),
                 sessions.keyId());
-    }
-
-    private static HttpFailure notThroughProxy() {
-        return new HttpFailure(
-                403,
-                "Sign in through the proxy in front of this dashboard. A link from `muster dashboard`, run on a"
-                        + " manager, works here too.");
     }
 
     /**
@@ -65,15 +56,13 @@ public final class Identities implements Gate.Callers {
                 .orElseGet(exchange::address);
     }
 
-    /** Whether signing in by name is allowed for this request's origin. */
-    private boolean maySignIn(Exchange exchange) {
-        return proxy.map(one -> one.sends(exchange)).orElse(true);
-    }
-
     /** Refuses requests that must come through the proxy but do not. */
     public void requireProxyIfAny(Exchange exchange) {
-        if (!maySignIn(exchange)) {
-            throw notThroughProxy();
+        if (proxy.isPresent() && !isByProxy(exchange)) {
+            throw new HttpFailure(
+                    403,
+                    "Sign in through the proxy in front of this dashboard. A link from `muster dashboard`, run on a"
+                            + " manager, works here too.");
         }
     }
 
