@@ -66,9 +66,9 @@ public final class StackLines {
                     changed.put(key, inner);
                 }
             } else if (value instanceof Set<?> set && old instanceof Set<?> was) {
-                removed(
-                        path + key,
-                        was.stream().filter(one -> !set.contains(one)).toList());
+                was.stream()
+                        .filter(one -> !set.contains(one))
+                        .forEach(one -> comments.add("Remove from " + path + key + ": " + one));
                 var added = set.stream().filter(one -> !was.contains(one)).toList();
                 if (!added.isEmpty()) {
                     changed.put(key, added);
@@ -89,10 +89,6 @@ public final class StackLines {
             }
         });
         return changed;
-    }
-
-    private void removed(String path, List<?> elements) {
-        elements.forEach(element -> comments.add("Remove from " + path + ": " + element));
     }
 
     static Value value(Object content) {

@@ -38,6 +38,13 @@ public final class Nodes {
         return nodes.stream().map(Nodes::name).toList();
     }
 
+    /** The nodes that take new tasks. */
+    public static List<Node> ready(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> mark(node) == Mark.OK)
+                .toList();
+    }
+
     public static String availability(Node node) {
         return LetterCase.lower(node.getSpec().getAvailability().name().substring("AVAILABILITY_".length()));
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
+import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.monitoring.health.Mark;
@@ -94,6 +95,17 @@ public record PageModel(
             case OK, OFF, NEUTRAL -> 3;
         };
         return byMark * 4 + (service.isShort() ? 0 : 2) + (service.mark() == Mark.OK ? 0 : 1);
+    }
+
+    public Service service(ServiceHealth service) {
+        return state().service(service.id()).orElseThrow();
+    }
+
+    /** The routes of one service, the worst first. */
+    public List<RouteHealth> routes(Service service) {
+        return routes.stream()
+                .filter(one -> one.route().getServiceId().equals(service.getId()))
+                .toList();
     }
 
     public Age age(Timestamp at) {

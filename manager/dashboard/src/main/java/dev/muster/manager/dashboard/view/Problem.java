@@ -105,21 +105,18 @@ public record Problem(
 
     /** What must happen on a host, and when to choose which data. Buttons take the place of all other advice. */
     private static String advice(PageModel model, HealthProblem problem) {
+        var state = model.state();
         return switch (problem.getTopic()) {
-            case NODE ->
-                model.state()
-                                .node(problem.getId())
-                                .filter(NodeHealth::isConnected)
-                                .isPresent()
-                        ? problem.getFix()
-                        : NodeHealth.advice(model.state().node(problem.getId()).orElseThrow(), model.now());
+            case NODE -> {
+                var node = state.node(problem.getId()).orElseThrow();
+                yield NodeHealth.isConnected(node) ? problem.getFix() : NodeHealth.advice(node, model.now());
+            }
             case VOLUME ->
                 !problem.hasReason()
                         ? problem.getFix().replace("\n", ". ")
                         : VolumeWay.all(
-                                        model.state(),
-                                        Objects.requireNonNull(
-                                                model.state().volumes().get(problem.getId())))
+                                        state,
+                                        Objects.requireNonNull(state.volumes().get(problem.getId())))
                                 .stream()
                                 .map(VolumeWay::text)
                                 .collect(Collectors.joining(" "));

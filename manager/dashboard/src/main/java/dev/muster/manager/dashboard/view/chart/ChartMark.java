@@ -12,6 +12,7 @@ import dev.muster.api.service.ReleaseText;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.stack.DeployRow;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Age;
@@ -29,6 +30,11 @@ import java.util.List;
  */
 public record ChartMark(Instant at, Instant until, Mark mark, String label, String link, String text) {
 
+    /** One without a shade. */
+    private ChartMark(Instant at, Mark mark, String label, String link, String text) {
+        this(at, at, mark, label, link, text);
+    }
+
     /** The revisions of a service that are still kept, and its rollbacks. */
     static List<ChartMark> ofService(PageModel model, Service service, TimeAxis axis) {
         var marks = new ArrayList<ChartMark>();
@@ -40,12 +46,7 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
             if (model.state().revision(service.getId(), rejected.getRevision()).isEmpty()) {
                 var at = Timestamps.instant(rejected.getAt());
                 marks.add(new ChartMark(
-                        at,
-                        at,
-                        Mark.WARN,
-                        "rev " + rejected.getRevision(),
-                        link,
-                        "rolled back at " + clock(model, at)));
+                        at, Mark.WARN, "rev " + rejected.getRevision(), link, "rolled back at " + clock(model, at)));
             }
         }
         var update = service.getUpdateStatus();
@@ -56,7 +57,6 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
                         .noneMatch(
                                 one -> Duration.between(one.until, began).abs().toSeconds() < 2)) {
             marks.add(new ChartMark(
-                    began,
                     began,
                     Mark.WARN,
                     "rollback",
@@ -106,15 +106,15 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
         }
         String text = version + "deployed at " + since;
         if (Canaries.isOpen(service) && revision.getRevision() == service.getPreviousRevision()) {
-            return new ChartMark(at, at, Mark.OK, label, link, text + ", stable");
+            return new ChartMark(at, Mark.OK, label, link, text + ", stable");
         }
         // Of an earlier revision, it is not known whether it reached all tasks.
         return !current
-                ? new ChartMark(at, at, Mark.OFF, label, link, text)
+                ? new ChartMark(at, Mark.OFF, label, link, text)
                 : switch (service.getUpdateStatus().getState()) {
-                    case UPDATING -> new ChartMark(at, at, Mark.RUN, label, link, text + ", in progress");
-                    case PAUSED -> new ChartMark(at, at, Mark.WARN, label, link, text + ", paused");
-                    default -> new ChartMark(at, at, Mark.OK, label, link, text);
+                    case UPDATING -> new ChartMark(at, Mark.RUN, label, link, text + ", in progress");
+                    case PAUSED -> new ChartMark(at, Mark.WARN, label, link, text + ", paused");
+                    default -> new ChartMark(at, Mark.OK, label, link, text);
                 };
     }
 
@@ -134,15 +134,14 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
                     && !state.routes().ofService(service.getId()).isEmpty()) {
                 String name = Names.of(service);
                 ofService(model, service, axis)
-                        .forEach(one -> marks.add(
-                                new ChartMark(one.at, one.at, one.mark, name + " " + one.label, one.link, one.text)));
+                        .forEach(one ->
+                                marks.add(new ChartMark(one.at, one.mark, name + " " + one.label, one.link, one.text)));
             }
         }
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() == NodeState.NODE_DOWN) {
                 var at = Timestamps.instant(node.getStatus().getSince());
                 marks.add(new ChartMark(
-                        at,
                         at,
                         Mark.BAD,
                         node.getDescription().getHostname(),
@@ -155,17 +154,10 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
 
     private static ChartMark of(PageModel model, DeployRecord deploy) {
         var at = Timestamps.instant(deploy.getMeta().getCreatedAt());
-        var mark = switch (deploy.getResult()) {
-            case SUCCEEDED -> Mark.OK;
-            case IN_PROGRESS -> Mark.RUN;
-            case ROLLED_BACK -> Mark.WARN;
-            case FAILED -> Mark.BAD;
-            case REPLACED, UNRECOGNIZED -> Mark.OFF;
-        };
+
         return new ChartMark(
                 at,
-                at,
-                mark,
+                DeployRow.mark(deploy),
                 deploy.getStack() + " #" + deploy.getNumber(),
                 "/stacks/" + deploy.getStack(),
                 "at " + clock(model, at) + ": " + ReleaseText.result(deploy));

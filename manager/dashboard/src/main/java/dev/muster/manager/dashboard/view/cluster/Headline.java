@@ -102,10 +102,7 @@ record Headline(PageModel model) {
                 routes.stream().filter(route -> route.status().getWorks()).count();
         // The count of a job includes the tasks that have completed.
         var lasting = model.services().stream()
-                .filter(one -> model.state()
-                        .service(one.id())
-                        .filter(service -> !Mode.of(service).job())
-                        .isPresent())
+                .filter(one -> !Mode.of(model.service(one)).job())
                 .toList();
         long running = lasting.stream()
                 .mapToLong(one -> Math.min(one.running(), one.desired()))

@@ -94,13 +94,11 @@ public record HealthView(
     }
 
     private static Manager manager(PageModel model, Node node, Freshness freshness) {
+        String member = node.getManagerStatus().getRaftMemberId();
         // Without a majority, nobody can store that a manager has stopped answering.
         boolean answers = freshness.readOnly()
                 ? freshness.contact().answering() > 0
-                        && !freshness
-                                .contact()
-                                .silent()
-                                .contains(node.getManagerStatus().getRaftMemberId())
+                        && !freshness.contact().silent().contains(member)
                 : NodeHealth.answers(node);
         String status = freshness.readOnly()
                 ? "responds, without a leader"
@@ -110,7 +108,7 @@ public record HealthView(
                 Nodes.name(node),
                 !answers ? Mark.BAD : freshness.readOnly() ? Mark.WARN : Mark.OK,
                 answers ? status : "does not respond",
-                lag(freshness.contact().lags().get(node.getManagerStatus().getRaftMemberId())),
+                lag(freshness.contact().lags().get(member)),
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),
                 Meter.of(model.state(), model.usage(), node).disk());

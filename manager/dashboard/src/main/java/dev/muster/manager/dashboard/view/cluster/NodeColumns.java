@@ -12,6 +12,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -160,11 +161,9 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
                 others++;
             }
         }
-        for (int dot = 0; dot < (others + layout.tasksPerDot() - 1) / layout.tasksPerDot(); dot++) {
-            healthy.add(new Dot(Mark.OK, -1, false));
-        }
+        int running = healthy.size() + others;
+        healthy.addAll(Collections.nCopies(Math.ceilDiv(others, layout.tasksPerDot()), new Dot(Mark.OK, -1, false)));
         String name = Nodes.name(node);
-        int running = healthy.size() - (others + layout.tasksPerDot() - 1) / layout.tasksPerDot() + others;
         return new NodeColumn(
                 name,
                 Nodes.mark(node),

@@ -76,9 +76,7 @@ public record Overview(
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
-        long ready = state.nodes().values().stream()
-                .filter(node -> Nodes.mark(node) == Mark.OK)
-                .count();
+        long ready = Nodes.ready(state).size();
         List<String> unknown = new ArrayList<>(query.unknownTo(KNOWN));
         if (!grouping.isKnown()) {
             unknown.add("group=" + grouping.by());
@@ -182,7 +180,7 @@ public record Overview(
                 .filter(ServiceHealth::updating)
                 .limit(MAX_UPDATES)
                 .flatMap(health -> {
-                    Service service = model.state().service(health.id()).orElseThrow();
+                    Service service = model.service(health);
                     return UpdateView.of(model, service).stream()
                             .map(view -> new Update(health.name(), change(service), view));
                 })

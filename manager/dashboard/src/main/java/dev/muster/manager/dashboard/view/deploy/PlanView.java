@@ -86,14 +86,9 @@ public record PlanView(
     public static PlanView wrong(List<Problem> problems) {
         boolean one =
                 problems.stream().map(problem -> problem.at().file()).distinct().count() == 1;
-        return new PlanView(
-                Mark.BAD,
+        return failed(
                 problems.size() == 1 ? "The file has an error." : "The file has " + problems.size() + " errors.",
-                List.of(),
-                List.of(),
-                problems.stream().map(problem -> note(problem, one)).toList(),
-                List.of(),
-                "");
+                problems.stream().map(problem -> note(problem, one)).toList());
     }
 
     private static Note note(Problem problem, boolean one) {
@@ -109,14 +104,13 @@ public record PlanView(
     }
 
     public static PlanView refused(List<String> reasons) {
-        return new PlanView(
-                Mark.BAD,
+        return failed(
                 "The cluster refuses this stack.",
-                List.of(),
-                List.of(),
-                reasons.stream().map(Note::of).toList(),
-                List.of(),
-                "");
+                reasons.stream().map(Note::of).toList());
+    }
+
+    private static PlanView failed(String sentence, List<Note> errors) {
+        return new PlanView(Mark.BAD, sentence, List.of(), List.of(), errors, List.of(), "");
     }
 
     /** There is no mistake, but the user has yet to do something. */

@@ -78,9 +78,7 @@ public record FormView(
                     "Set a backup target",
                     "/settings#backups"));
         }
-        if (state.cluster()
-                .filter(one -> !one.getSpec().getRoutes().getAcme().getEmail().isEmpty())
-                .isEmpty()) {
+        if (RouteNodes.settings(state).getAcme().getEmail().isEmpty()) {
             notices.add(new Notice(
                     "routes",
                     "Automatic certificates are off, so a route that asks for one gets none.",

@@ -39,9 +39,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
         Map<String, Long> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .collect(Collectors.groupingBy(Task::getServiceId, TreeMap::new, Collectors.counting()));
-        var ready = state.nodes().values().stream()
-                .filter(other -> Nodes.mark(other) == Mark.OK)
-                .toList();
+        var ready = Nodes.ready(state);
         List<Effect> effects = tasks.entrySet().stream()
                 .flatMap(entry -> state.service(entry.getKey()).stream()
                         .map(service -> held(state, node, service, now)

@@ -7,7 +7,6 @@ import dev.muster.api.Task;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.dashboard.view.Nodes;
-import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.NodeHealth;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.fit.Fit;
@@ -56,9 +55,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
     }
 
     public static FailureTolerance of(ClusterState state, Instant now) {
-        List<Node> ready = state.nodes().values().stream()
-                .filter(node -> Nodes.mark(node) == Mark.OK)
-                .toList();
+        List<Node> ready = Nodes.ready(state);
         if (ready.size() < 2) {
             return new FailureTolerance(Kind.ALONE, "", "");
         }
@@ -159,15 +156,13 @@ public record FailureTolerance(Kind kind, String node, String service) {
     private static FailureTolerance full(ClusterState state, List<Node> ready) {
         long freeCpus = 0;
         long freeBytes = 0;
-        List<NodeLoad> loads =
-                ready.stream().map(node -> state.load(node.getId())).toList();
-        for (int i = 0; i < ready.size(); i++) {
-            freeCpus += freeCpus(ready.get(i), loads.get(i));
-            freeBytes += freeBytes(ready.get(i), loads.get(i));
+        for (Node node : ready) {
+            NodeLoad load = state.load(node.getId());
+            freeCpus += freeCpus(node, load);
+            freeBytes += freeBytes(node, load);
         }
-        for (int i = 0; i < ready.size(); i++) {
-            Node node = ready.get(i);
-            NodeLoad load = loads.get(i);
+        for (Node node : ready) {
+            NodeLoad load = state.load(node.getId());
             if (load.nanoCpus() > freeCpus - freeCpus(node, load)
                     || load.memoryBytes() > freeBytes - freeBytes(node, load)) {
                 return new FailureTolerance(Kind.FULL, Nodes.name(node), "");

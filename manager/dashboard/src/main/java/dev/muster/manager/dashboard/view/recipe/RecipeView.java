@@ -29,21 +29,15 @@ public record RecipeView(Summary summary, long nodes, List<SetupStep> steps) imp
                         "New stack",
                         "Start from a recipe, or from your own file. You see the plan before anything is created.",
                         "New stack"),
-                nodes(state),
+                Nodes.ready(state).size(),
                 List.of());
     }
 
     public static RecipeView of(ClusterState state, Recipe recipe) {
         return new RecipeView(
                 new Summary(Mark.NEUTRAL, recipe.title(), recipe.text(), "New stack"),
-                nodes(state),
+                Nodes.ready(state).size(),
                 recipe == Recipe.APP ? List.of(SetupStep.certificates(state), SetupStep.backups(state)) : List.of());
-    }
-
-    private static long nodes(ClusterState state) {
-        return state.nodes().values().stream()
-                .filter(node -> Nodes.mark(node) == Mark.OK)
-                .count();
     }
 
     /** Why the recipe cannot run in this cluster; empty if it can. */

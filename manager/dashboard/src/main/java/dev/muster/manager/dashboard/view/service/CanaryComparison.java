@@ -67,9 +67,8 @@ public record CanaryComparison(
                         : Optional.empty(),
                 state(model, service)
                         + (routed ? rule(service) : "Requests are not counted: the service has no route."),
-                model.routes().stream()
-                        .filter(one -> one.route().getPreview()
-                                && one.route().getServiceId().equals(service.getId()))
+                model.routes(service).stream()
+                        .filter(one -> one.route().getPreview())
                         .map(one -> one.status().getUrl())
                         .findFirst()
                         .orElse("")));

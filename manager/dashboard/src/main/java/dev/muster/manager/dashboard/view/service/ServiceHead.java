@@ -64,9 +64,7 @@ public record ServiceHead(
 
     public static ServiceHead of(PageModel model, Service service) {
         var spec = service.getSpec();
-        List<RouteHealth> routes = model.routes().stream()
-                .filter(one -> one.route().getServiceId().equals(service.getId()))
-                .toList();
+        List<RouteHealth> routes = model.routes(service);
         var health = ServiceHealth.of(model.state(), service, model.now()).with(routes);
         var update = UpdateView.of(model, service);
         var canary = CanaryView.of(service);

@@ -32,9 +32,7 @@ public record ServiceView(
                 ServiceImage.of(model, service),
                 FailoverRow.of(model, List.of(service)),
                 RunRow.of(model, service),
-                model.routes().stream()
-                        .filter(one -> one.route().getServiceId().equals(service.getId()))
-                        .toList());
+                model.routes(service));
     }
 
     /** What a rollback restores: the tag, the image or the revision, and the number of tasks, each only if it differs. */

@@ -77,19 +77,12 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 .filter(wanted)
                 .sorted(order(model, query))
                 .toList();
-        Page<ServiceHealth> page = Page.of(found, "", query.page());
-        List<Row> rows = page.rows().stream()
-                .map(health -> row(model, health, state.service(health.id()).orElseThrow()))
-                .toList();
+        Page<Row> page =
+                Page.of(found, words(query), query.page()).map(health -> row(model, health, model.service(health)));
         Set<String> stacks = new TreeSet<>();
         state.services().values().forEach(service -> stacks.add(StackDeploys.stackOf(service)));
         stacks.remove("");
-        return new ServicesView(
-                summary(model.services()),
-                new Page<>(rows, page.found(), page.number(), words(query)),
-                query,
-                stacks,
-                query.unknownTo(KNOWN));
+        return new ServicesView(summary(model.services()), page, query, stacks, query.unknownTo(KNOWN));
     }
 
     /** The active filters in words; empty if there are none. */
@@ -120,7 +113,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             return like;
         }
         return health -> {
-            Service service = state.service(health.id()).orElseThrow();
+            Service service = model.service(health);
             var annotations = service.getSpec().getAnnotations();
             return like.test(health)
                     && (stack.isEmpty() || Stacks.of(annotations).equals(stack))

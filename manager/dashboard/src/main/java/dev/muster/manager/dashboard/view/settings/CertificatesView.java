@@ -44,18 +44,17 @@ public record CertificatesView(Status status, List<Row> rows, int more) {
                     acme.getEmail().isEmpty() ? Mark.OFF : Mark.NEUTRAL, source + " · no route needs one yet");
         }
         long fine = all.stream().filter(row -> row.status().mark() == Mark.OK).count();
-        var worst = all.stream()
-                .map(Row::status)
-                .map(Status::mark)
+        var failing = all.stream()
+                .map(row -> row.status().mark())
                 .filter(Mark::isTrouble)
-                .findFirst();
-        long failing =
-                all.stream().filter(row -> row.status().mark().isTrouble()).count();
-        return worst.map(mark -> new Status(
-                        mark,
-                        Words.count(failing, "certificate needs", "certificates need") + " attention · " + source))
-                .orElseGet(() -> new Status(
-                        fine == all.size() ? Mark.OK : Mark.RUN, fine + " of " + all.size() + " valid · " + source));
+                .toList();
+        if (failing.isEmpty()) {
+            return new Status(
+                    fine == all.size() ? Mark.OK : Mark.RUN, fine + " of " + all.size() + " valid · " + source);
+        }
+        return new Status(
+                failing.getFirst(),
+                Words.count(failing.size(), "certificate needs", "certificates need") + " attention · " + source);
     }
 
     private static Row row(PageModel model, HostCertificate certificate) {

@@ -28,7 +28,7 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
 
     static StackService of(PageModel model, ServiceHealth health) {
         var state = model.state();
-        Service service = state.service(health.id()).orElseThrow();
+        Service service = model.service(health);
         var row = ServicesView.row(model, health, service);
         if (Math.max(health.desired(), health.running()) > MAX_SUMMED) {
             return new StackService(row, List.of(), "", "");
@@ -40,22 +40,13 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
         var usage = running.stream()
                 .flatMap(task -> model.usage().task(task).stream())
                 .toList();
-        boolean known = !usage.isEmpty() && usage.size() == running.size();
-        return new StackService(
-                row,
-                slots.stream().limit(MAX_DRAWN).map(StackService::mark).toList(),
-                known
-                        ? BigDecimal.valueOf(
-                                        usage.stream()
-                                                .mapToLong(TaskUsage::cpuPercent)
-                                                .sum(),
-                                        2)
-                                .toPlainString()
-                        : "",
-                known
-                        ? SizeText.of(
-                                usage.stream().mapToLong(TaskUsage::memoryBytes).sum())
-                        : "");
+        var marks = slots.stream().limit(MAX_DRAWN).map(StackService::mark).toList();
+        if (usage.isEmpty() || usage.size() != running.size()) {
+            return new StackService(row, marks, "", "");
+        }
+        long cpuPercent = usage.stream().mapToLong(TaskUsage::cpuPercent).sum();
+        long memory = usage.stream().mapToLong(TaskUsage::memoryBytes).sum();
+        return new StackService(row, marks, BigDecimal.valueOf(cpuPercent, 2).toPlainString(), SizeText.of(memory));
     }
 
     /** In a few words: the page's problems give the reasons. */

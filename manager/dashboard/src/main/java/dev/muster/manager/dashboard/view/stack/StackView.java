@@ -26,6 +26,7 @@ import dev.muster.manager.monitoring.health.ServiceHealth;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.query.FollowedStacks;
+import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
@@ -81,8 +82,7 @@ public record StackView(
     public static Optional<StackView> of(PageModel model, String name, boolean reads) {
         ClusterState state = model.state();
         List<ServiceHealth> health = model.services().stream()
-                .filter(one -> isIn(
-                        name, state.service(one.id()).orElseThrow().getSpec().getAnnotations()))
+                .filter(one -> StackDeploys.stackOf(model.service(one)).equals(name))
                 .toList();
         List<Resource> others = others(state, name);
         Optional<Stack> record = Optional.ofNullable(state.stacks().get(name));
@@ -90,9 +90,7 @@ public record StackView(
         if (followed.isEmpty() && health.isEmpty() && others.isEmpty() && record.isEmpty()) {
             return Optional.empty();
         }
-        var services = health.stream()
-                .map(one -> state.service(one.id()).orElseThrow())
-                .toList();
+        var services = health.stream().map(model::service).toList();
         var data = DataAtRisk.of(model, services);
 
         var deploys = Deploys.of(model, name);

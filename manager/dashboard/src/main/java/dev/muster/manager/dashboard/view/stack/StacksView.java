@@ -54,7 +54,7 @@ public record StacksView(Summary summary, Page<Row> stacks, FollowView following
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
         FollowedStacks.all(state).forEach(stack -> stacks.put(stack.getId(), new ArrayList<>()));
         for (ServiceHealth health : model.services()) {
-            String stack = StackDeploys.stackOf(state.service(health.id()).orElseThrow());
+            String stack = StackDeploys.stackOf(model.service(health));
             if (!stack.isEmpty()) {
                 stacks.computeIfAbsent(stack, _ -> new ArrayList<>()).add(health);
             }

@@ -1,16 +1,15 @@
 package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Explained;
-import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.ReleaseText;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.Nodes;
@@ -19,6 +18,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.chart.ChartPanel;
 import dev.muster.manager.dashboard.view.chart.UsageCharts;
+import dev.muster.manager.dashboard.view.service.Definition;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
@@ -68,9 +68,8 @@ public record TaskView(
 
     public record Address(String network, String addresses) {}
 
-    private static final Comparator<Task> BY_AGE = Comparator.comparing(
-                    (Task task) -> Timestamps.instant(task.getMeta().getCreatedAt()))
-            .thenComparing(Task::getId);
+    private static final Comparator<Task> BY_AGE =
+            Comparator.comparing(TaskTimes::created).thenComparing(Task::getId);
 
     /** By its id, or the name of its slot. */
     public static Optional<Task> find(ClusterState state, String reference) {
@@ -213,7 +212,7 @@ public record TaskView(
 
     private static Address address(ClusterState state, NetworkAttachment attachment) {
         return new Address(
-                state.network(attachment.getNetworkId()).map(Names::of).orElse(attachment.getNetworkId()),
+                Definition.networkName(state, attachment.getNetworkId()),
                 (attachment.getAddress() + " " + attachment.getAddress6())
                         .replaceAll("/[0-9]+", "")
                         .strip());

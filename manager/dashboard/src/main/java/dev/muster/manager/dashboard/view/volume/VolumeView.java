@@ -76,14 +76,7 @@ public record VolumeView(
                 .toList();
         var uses = VolumeGroup.uses(state);
         // Wrong data has the summary, and a section of its own.
-        var problems = Stream.concat(
-                        use.records().stream()
-                                .flatMap(volume -> model
-                                        .problems(
-                                                volume.getId(), HealthProblem.Topic.BACKUP, HealthProblem.Topic.STANDBY)
-                                        .stream()),
-                        VolumesView.losses(model, name))
-                .toList();
+        var problems = VolumesView.problems(model, name, use, HealthProblem.Topic.BACKUP, HealthProblem.Topic.STANDBY);
         return Optional.of(new VolumeView(
                 summary(row, locations, cause(state, use)).with(problems),
                 name,
@@ -173,15 +166,14 @@ public record VolumeView(
         if (cause.isPresent()) {
             return new Summary(Mark.BAD, row.name() + " " + cause.get() + ".", "", row.name());
         }
+        var nodes = locations.stream().map(VolumesView.Location::name).toList();
         if (row.driver().startsWith("local")
                 && !locations.isEmpty()
                 && locations.stream().allMatch(location -> location.mark() == Mark.BAD)) {
-            var nodes =
-                    Words.few(locations.stream().map(VolumesView.Location::name).toList());
             return new Summary(
                     Mark.BAD,
                     row.name() + " is not available.",
-                    "It is on " + nodes + ", which " + (locations.size() == 1 ? "is" : "are") + " down.",
+                    "It is on " + Words.few(nodes) + ", which " + (locations.size() == 1 ? "is" : "are") + " down.",
                     row.name());
         }
         String where = !row.driver().startsWith("local")
@@ -189,11 +181,7 @@ public record VolumeView(
                 : locations.isEmpty()
                         ? row.name() + " is empty on every node."
                         : row.name() + " is on "
-                                + (locations.size() <= 3
-                                        ? Words.list(locations.stream()
-                                                .map(VolumesView.Location::name)
-                                                .toList())
-                                        : locations.size() + " nodes")
+                                + (locations.size() <= 3 ? Words.list(nodes) : locations.size() + " nodes")
                                 + ".";
         Mark mark = !locations.isEmpty()
                         && locations.stream()

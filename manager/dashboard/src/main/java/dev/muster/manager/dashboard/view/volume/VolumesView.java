@@ -171,25 +171,15 @@ public record VolumesView(
                 locations.stream().limit(MAX_NODES).toList(),
                 Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(Names::of).toList()),
-                Stream.concat(
-                                use.records().stream()
-                                        .flatMap(
-                                                volume -> model
-                                                        .problems(
-                                                                volume.getId(),
-                                                                Topic.VOLUME,
-                                                                Topic.BACKUP,
-                                                                Topic.STANDBY)
-                                                        .stream()),
-                                losses(model, name))
-                        .toList());
+                problems(model, name, use, Topic.VOLUME, Topic.BACKUP, Topic.STANDBY));
     }
 
-    static Stream<Problem> losses(PageModel model, String name) {
-        return model
-                .problems(problem ->
-                        problem.getTopic() == Topic.LOSS && problem.getName().equals(name))
-                .stream();
+    /** The problems of the volume's records on these topics, and then its losses. */
+    static List<Problem> problems(PageModel model, String name, Use use, Topic... topics) {
+        var ofRecords = use.records().stream().flatMap(volume -> model.problems(volume.getId(), topics).stream());
+        var losses = model.problems(
+                problem -> problem.getTopic() == Topic.LOSS && problem.getName().equals(name));
+        return Stream.concat(ofRecords, losses.stream()).toList();
     }
 
     /** The nodes on which the volume has content or is mounted. A recorded home wins over what nodes report. */
