@@ -8,7 +8,6 @@ import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
-import dev.muster.api.Node;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.HealthCalls;
@@ -58,9 +57,8 @@ record ClusterActions(Calls calls) {
         String address =
                 calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                         .filter(NodeHealth::answers)
-                        .map(Node::getManagerStatus)
-                        .filter(manager -> !manager.getAddress().isEmpty())
-                        .map(manager -> manager.getAddress())
+                        .map(node -> node.getManagerStatus().getAddress())
+                        .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("MANAGER:2377");
         return Html.of(out -> JtetokensGenerated.render(

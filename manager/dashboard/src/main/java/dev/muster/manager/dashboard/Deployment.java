@@ -6,7 +6,6 @@ import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
 import dev.muster.api.Kind;
-import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.Names;
 import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
@@ -83,11 +82,8 @@ record Deployment(Calls calls) {
         if (specs.getExternalSecretsCount() == 0) {
             return List.of();
         }
-        var present =
-                calls
-                        .call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
-                        .getSecretsList()
-                        .stream()
+        var present = new PayloadActions(calls)
+                .secrets().stream()
                         .map(secret -> LetterCase.lower(Names.of(secret)))
                         .collect(Collectors.toSet());
         return specs.getExternalSecretsList().stream()

@@ -8,6 +8,7 @@ import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.GetConfigRequest;
 import dev.muster.api.GetSecretRequest;
+import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveSecretRequest;
@@ -20,6 +21,7 @@ import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.rpc.Rule;
 import java.util.Collection;
+import java.util.List;
 
 /** Actions on secrets and configs. One request. */
 record PayloadActions(Calls calls) {
@@ -55,6 +57,11 @@ record PayloadActions(Calls calls) {
                         ? ""
                         : " " + String.join(", ", services) + (services.size() == 1 ? " gets" : " get")
                                 + " new tasks."));
+    }
+
+    List<Secret> secrets() {
+        return calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
+                .getSecretsList();
     }
 
     private Secret secret(Form form) {

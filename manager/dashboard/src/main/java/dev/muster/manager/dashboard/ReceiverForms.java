@@ -58,7 +58,7 @@ record ReceiverForms(Calls calls, Form form, List<String> receivers) {
         if (content.isEmpty()) {
             return new SettingSecret(name, "", Optional.empty());
         }
-        var secrets = SettingSecret.all(calls);
+        var secrets = new PayloadActions(calls).secrets();
         if (name.isEmpty()) {
             name = usualName;
             for (int number = 2; SettingSecret.named(secrets, name).isPresent(); number++) {

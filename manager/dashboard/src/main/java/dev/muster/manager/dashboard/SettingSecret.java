@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.CreateSecretRequest;
-import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
@@ -38,7 +37,7 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
             return new SettingSecret(typed, "", Optional.empty());
         }
         var name = typed.isEmpty() ? field.replaceFirst("-secret$", "") : typed;
-        return of(all(calls), name, content, name.equalsIgnoreCase(used));
+        return of(new PayloadActions(calls).secrets(), name, content, name.equalsIgnoreCase(used));
     }
 
     /** Refuses to replace one of these secrets, unless the setting already has it: {@code used}. */
@@ -51,11 +50,6 @@ record SettingSecret(String name, String content, Optional<Secret> existing) {
                             + " only this name to use the secret as it is.");
         }
         return new SettingSecret(name, content, existing);
-    }
-
-    static List<Secret> all(Calls calls) {
-        return calls.call(ControlCalls.listSecrets(), ListSecretsRequest.getDefaultInstance())
-                .getSecretsList();
     }
 
     static Optional<Secret> named(List<Secret> secrets, String name) {

@@ -33,6 +33,15 @@ final class Settings {
         return Setting.flag(Field.at(path, format, flag, label, hint), unset);
     }
 
+    /** When a service is created, the image and the arguments have no flags: they end the command. */
+    private static Setting flagOfUpdate(Field<ServiceSpec> field) {
+        return new Setting(field, (edit, text) -> {
+            if (!edit.creates) {
+                edit.flag(field.name(), text);
+            }
+        });
+    }
+
     static Setting name() {
         Field<ServiceSpec> name = Field.at("annotations.name", Format.TEXT, "name", "Name", "");
         return Setting.flag(
@@ -47,13 +56,8 @@ final class Settings {
 
     /** The image is shown without its digest, which stays as long as the name does. */
     static Setting image() {
-        return new Setting(
-                Field.text("image", "Image", Field.EXAMPLE + "nginx:1.27", Settings::imageName, Settings::withImage),
-                (edit, text) -> {
-                    if (!edit.creates) {
-                        edit.flag("image", text);
-                    }
-                });
+        return flagOfUpdate(
+                Field.text("image", "Image", Field.EXAMPLE + "nginx:1.27", Settings::imageName, Settings::withImage));
     }
 
     static String imageName(ServiceSpec spec) {
@@ -84,14 +88,8 @@ final class Settings {
         return spec.build();
     }
 
-    /** When a service is created, the arguments follow the image. */
     static Setting arguments() {
-        return new Setting(
-                Field.at("task.container.args", Format.WORDS, "args", "Command", "as in the image"), (edit, text) -> {
-                    if (!edit.creates) {
-                        edit.flag("args", text);
-                    }
-                });
+        return flagOfUpdate(Field.at("task.container.args", Format.WORDS, "args", "Command", "as in the image"));
     }
 
     static Setting entrypoint() {

@@ -96,11 +96,8 @@ public record Frame(
     /** A cluster without a name is told from others by the beginning of its id. */
     private static String name(Cluster cluster) {
         String name = ClusterName.of(cluster.getSpec());
-        return name.isEmpty()
-                ? "Muster "
-                        + cluster.getId()
-                                .substring(0, Math.min(5, cluster.getId().length()))
-                : name;
+        String id = cluster.getId();
+        return name.isEmpty() ? "Muster " + id.substring(0, Math.min(5, id.length())) : name;
     }
 
     /** Old data must not read as good news of the present. */

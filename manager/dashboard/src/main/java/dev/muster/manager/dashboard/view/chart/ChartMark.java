@@ -154,7 +154,6 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
 
     private static ChartMark of(PageModel model, DeployRecord deploy) {
         var at = Timestamps.instant(deploy.getMeta().getCreatedAt());
-
         return new ChartMark(
                 at,
                 DeployRow.mark(deploy),

@@ -172,7 +172,7 @@ public record HealthView(
                     mayFail < 0 ? Mark.BAD : Mark.WARN,
                     answering + " of " + managers + (answering == 1 ? " responds." : " respond."),
                     mayFail > 0
-                            ? Words.count(mayFail, "more may fail.", "more may fail.")
+                            ? mayFail + " more may fail."
                             : "If one more fails, nothing can be changed until it is back. Containers keep running.",
                     "managers");
         }

@@ -77,8 +77,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 .filter(wanted)
                 .sorted(order(model, query))
                 .toList();
-        Page<Row> page =
-                Page.of(found, words(query), query.page()).map(health -> row(model, health, model.service(health)));
+        Page<Row> page = Page.of(found, words(query), query.page()).map(health -> row(model, health));
         Set<String> stacks = new TreeSet<>();
         state.services().values().forEach(service -> stacks.add(StackDeploys.stackOf(service)));
         stacks.remove("");
@@ -155,7 +154,8 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
         };
     }
 
-    public static Row row(PageModel model, ServiceHealth health, Service service) {
+    public static Row row(PageModel model, ServiceHealth health) {
+        Service service = model.service(health);
         String status = health.status()
                 + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();

@@ -4,11 +4,11 @@ import dev.muster.api.Durations;
 import dev.muster.api.Explained;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.service.Canaries;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.host.DurationText;
 import dev.muster.manager.dashboard.view.Images;
@@ -102,7 +102,7 @@ public record UpdateView(
     private static Slot slot(ClusterState state, Service service, Collection<Task> tasks) {
         Task newest = tasks.stream()
                 .max(Comparator.comparing((Task task) -> TaskStates.active(task))
-                        .thenComparing(task -> Timestamps.instant(task.getMeta().getCreatedAt())))
+                        .thenComparing(TaskTimes::created))
                 .orElseThrow();
         String name = newest.getSlot() == 0 ? Nodes.hostname(state, newest.getNodeId()) : "slot " + newest.getSlot();
         if (Dirtiness.dirty(service, newest, state.revision(newest), state.node(newest.getNodeId()))) {

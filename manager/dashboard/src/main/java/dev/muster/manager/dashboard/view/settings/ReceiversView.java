@@ -61,12 +61,8 @@ public record ReceiversView(Status status, List<Row> rows, String shown, String 
             status = new Status(
                     sending ? Mark.RUN : Mark.OK, (sending ? "Being sent to " : "Sent to ") + Words.list(names));
         }
-        var shown = SpecForms.receivers(cluster.getSpec()).fingerprint();
-        var versions = names.stream()
-                .flatMap(name -> model.state().secretNamed(name).stream())
-                .map(secret -> secret.getMeta().getVersion())
-                .toList();
-        return new ReceiversView(status, rows, shown, SettingsForm.digest(shown + versions));
+        var form = SpecForms.receivers(cluster.getSpec());
+        return new ReceiversView(status, rows, form.fingerprint(), form.key(model.state(), names));
     }
 
     private static Status status(PageModel model, Cluster cluster, String name) {

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.settings;
 
 import dev.muster.manager.dashboard.view.deploy.PlanView;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.grammar.ShellWords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -65,6 +66,15 @@ public record SettingsForm(String action, int common, String rare, List<Entry> e
     /** Changes with each value. Forms send it back, so that they cannot undo a change that they did not show. */
     public String fingerprint() {
         return digest(values().toString());
+    }
+
+    /** Also changes with the content of these secrets. */
+    String key(ClusterState state, List<String> secrets) {
+        var versions = secrets.stream()
+                .flatMap(name -> state.secretNamed(name).stream())
+                .map(secret -> secret.getMeta().getVersion())
+                .toList();
+        return digest(fingerprint() + versions);
     }
 
     static String digest(String text) {

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The page of the cluster's settings. It has nothing that viewers may not read. Pure.
@@ -133,12 +132,7 @@ public record SettingsView(
     }
 
     private static Group group(PageModel model, Status status, Facts facts, SettingsForm form, String... secrets) {
-        var versions = Stream.of(secrets)
-                .flatMap(name -> model.state().secretNamed(name).stream())
-                .map(secret -> secret.getMeta().getVersion())
-                .toList();
-        return new Group(
-                status, facts.list(), form, form.action() + "-" + SettingsForm.digest(form.fingerprint() + versions));
+        return new Group(status, facts.list(), form, form.action() + "-" + form.key(model.state(), List.of(secrets)));
     }
 
     private static Group routes(PageModel model, ClusterSpec spec) {

@@ -29,7 +29,7 @@ public record StackService(ServicesView.Row row, List<Mark> tasks, String cores,
     static StackService of(PageModel model, ServiceHealth health) {
         var state = model.state();
         Service service = model.service(health);
-        var row = ServicesView.row(model, health, service);
+        var row = ServicesView.row(model, health);
         if (Math.max(health.desired(), health.running()) > MAX_SUMMED) {
             return new StackService(row, List.of(), "", "");
         }

@@ -98,7 +98,7 @@ class ServiceTabsTest {
 
     private String listedImage() {
         var web = cluster.service("web");
-        return ServicesView.row(model(), model().health().service(web.getId()).orElseThrow(), web)
+        return ServicesView.row(model(), model().health().service(web.getId()).orElseThrow())
                 .image();
     }
 
