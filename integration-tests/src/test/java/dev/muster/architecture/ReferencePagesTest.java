@@ -69,9 +69,16 @@ class ReferencePagesTest {
             DeclaredRoutes.ofApi().stream()
                     .filter(route -> route.rule().role() == role)
                     .forEach(route -> byObject.computeIfAbsent(route.name().split("/", -1)[1], _ -> new ArrayList<>())
-                            .add(code(route.name())));
+                            .add(route.name()));
             page.append("\n### Minimum role: " + role.word() + "\n\n");
-            byObject.values().forEach(routes -> page.append("- " + String.join(", ", routes) + "\n"));
+            byObject.forEach((object, routes) -> {
+                var calls = "POST /" + object + "/";
+                boolean own = object.startsWith("muster.");
+                var names = routes.stream()
+                        .map(route -> code(own ? route.replace(calls, "") : route))
+                        .toList();
+                page.append("- " + (own ? code(calls + "NAME") + ": " : "") + String.join(", ", names) + "\n");
+            });
         }
         check("api.md", page);
     }
