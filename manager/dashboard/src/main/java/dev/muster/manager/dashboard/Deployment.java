@@ -185,7 +185,7 @@ record Deployment(Calls calls) {
     }
 
     private StoredStack stored(Form form) {
-        return calls.keptStack(form.text("stack").strip());
+        return calls.storedStack(form.text("stack").strip());
     }
 
     static String fingerprint(Form form) {

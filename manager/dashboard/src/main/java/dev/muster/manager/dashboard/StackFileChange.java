@@ -53,7 +53,7 @@ final class StackFileChange {
                 .toList();
         stack = stacks.size() == 1 ? stacks.getFirst() : "";
         if (!stack.isEmpty() && calls.caller().role().includes(UserRole.OPERATOR)) {
-            var stored = calls.keptStack(stack);
+            var stored = calls.storedStack(stack);
             if (stored.hasOriginals()) {
                 edit(stored);
             }

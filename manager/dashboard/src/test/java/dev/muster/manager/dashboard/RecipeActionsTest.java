@@ -70,7 +70,7 @@ class RecipeActionsTest extends PagesScenario {
     }
 
     private Stack shop() {
-        return control.stacks().kept("shop").lastDeploy();
+        return control.stacks().stored("shop").lastDeploy();
     }
 
     @Test

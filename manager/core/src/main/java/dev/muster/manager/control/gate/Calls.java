@@ -327,9 +327,9 @@ public record Calls(Control control, HttpCaller caller) {
     }
 
     /** What the cluster keeps for the next deploy of a stack. */
-    public StoredStack keptStack(String stack) {
+    public StoredStack storedStack(String stack) {
         check(ControlCalls.applyStack());
-        return control.stacks().kept(stack);
+        return control.stacks().stored(stack);
     }
 
     /** Stores a form's change in a stack's files, which now give these services. */

@@ -312,7 +312,7 @@ public final class Stacks {
         });
     }
 
-    public StoredStack kept(String stack) {
+    public StoredStack stored(String stack) {
         return new StoredStack(transactions.read(), stack);
     }
 }

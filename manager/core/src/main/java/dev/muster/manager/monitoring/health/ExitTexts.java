@@ -10,7 +10,6 @@ import dev.muster.host.SizeText;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.text.Words;
 
 /** How tasks end, in words. Pure. */
 public final class ExitTexts {
@@ -50,10 +49,11 @@ public final class ExitTexts {
         return new Cause(Explained.of(code, ""), text, text);
     }
 
-    /** {@code failed twice with exit code 3}, {@code failed: image refused}. */
-    public static String failed(String brief, long times) {
-        return "failed" + (times > 1 ? " " + Words.times(times) : "")
-                + (brief.startsWith("exit code") ? " with " : ": ") + brief;
+    /** What follows "failed" or "failed twice": {@code " with exit code 3"}, {@code ": image refused"}. */
+    public static String afterFailed(ClusterState state, Task task) {
+        var cause = cause(state, task);
+        boolean hasExitCode = cause.is(Code.EXITED) && task.getStatus().getState() != TaskState.TASK_COMPLETE;
+        return (hasExitCode ? " with " : ": ") + cause.brief();
     }
 
     /** Whether the task ended in a way that needs attention. Exit code 0 does, if the task was meant to run for ever. */

@@ -58,7 +58,7 @@ public final class NodeEvents {
         Mark mark = TaskMark.of(task).mark();
         String text = switch (state) {
             case TASK_RUNNING -> " runs";
-            case TASK_FAILED, TASK_REJECTED -> " " + ExitTexts.failed(ExitTexts.brief(all, task), 1);
+            case TASK_FAILED, TASK_REJECTED -> " failed" + ExitTexts.afterFailed(all, task);
             case TASK_COMPLETE, TASK_SHUTDOWN, TASK_ORPHANED -> " " + ExitTexts.how(all, task);
             default -> "";
         };

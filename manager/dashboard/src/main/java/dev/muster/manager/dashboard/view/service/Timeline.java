@@ -123,7 +123,7 @@ public record Timeline(List<Event> events) {
         String image = Images.name(state.revision(task).getTask().getContainer().getImage());
         if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
             return new Occurrence(
-                    at, Mark.BAD, slot, ExitTexts.brief(state, task), "", where, false, Math.max(1, failures));
+                    at, Mark.BAD, slot, ExitTexts.afterFailed(state, task), "", where, false, Math.max(1, failures));
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;
@@ -233,7 +233,7 @@ public record Timeline(List<Event> events) {
             return new Event(
                     at,
                     Mark.BAD,
-                    newest.who() + " " + ExitTexts.failed(newest.what(), times),
+                    newest.who() + " failed" + (times > 1 ? " " + Words.times(times) : "") + newest.what(),
                     alike.size() == 1
                             ? newest.more()
                             : newest.more() + ", also at "

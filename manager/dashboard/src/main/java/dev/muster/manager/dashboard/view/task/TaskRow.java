@@ -71,10 +71,9 @@ public record TaskRow(
     private static TaskMark state(PageModel model, Service service, Task task, Collection<Task> slot) {
         ClusterState state = model.state();
         if (TaskStates.ended(task)) {
-            String how = ExitTexts.brief(state, task);
             return ExitTexts.isFailure(state, task)
-                    ? new TaskMark(Mark.BAD, ExitTexts.failed(how, 1))
-                    : new TaskMark(Mark.OFF, how);
+                    ? new TaskMark(Mark.BAD, "failed" + ExitTexts.afterFailed(state, task))
+                    : new TaskMark(Mark.OFF, ExitTexts.brief(state, task));
         }
         if (TaskStates.holds(task) && NodeEligibility.unreachable(state.node(task.getNodeId()))) {
             return new TaskMark(Mark.WARN, "unknown: its node is down");
