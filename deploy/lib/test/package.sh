@@ -54,7 +54,7 @@ has_contents() {
     check diff <(find "$1" -name '*.jar' -exec sha256sum {} + | cut -c1-64 | sort) \
         <(jq -r '.components[].hashes[]? | select(.alg == "SHA-256").content' "$listed" | sort)
     for url in $(jq -r '.components[] | select(.group != "dev.muster").purl' "$listed"); do
-        grep -qxF "$url" "$2/THIRD-PARTY-NOTICES.txt" || fail "the notices of $3 lack $url"
+        grep -qF "$url" "$2/THIRD-PARTY-NOTICES.txt" || fail "the notices of $3 lack $url"
     done
 }
 

@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param json its description in CycloneDX
  * @param texts the licences and notices that come with it
+ * @param parts the scripts and the copies of other libraries that it contains
  */
-record Component(JsonNode json, List<String> texts) {
+record Component(JsonNode json, List<String> texts, List<JsonNode> parts) {
 
     String name() {
         return json.path("name").asText();
@@ -17,10 +18,6 @@ record Component(JsonNode json, List<String> texts) {
 
     String reference() {
         return json.path("bom-ref").asText();
-    }
-
-    boolean isJar() {
-        return reference().startsWith("pkg:maven/");
     }
 
     boolean isOurs() {

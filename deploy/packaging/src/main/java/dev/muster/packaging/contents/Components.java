@@ -7,27 +7,27 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Digests;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Finds the components in the folder of a package. */
 final class Components {
-    private static final String SCRIPTS = "dashboard/vendor/VENDOR.md";
     private static final Pattern LEGAL_FILE = Pattern.compile("(?!.*[.]class$).*(LICENSE|NOTICE)[^/]*");
 
-    /** A row of the table of scripts: the file, its package and version, and the licence. */
-    private static final Pattern SCRIPT = Pattern.compile("(?m)^\\| `\\S+` \\| `(\\S+)` (\\S+),[^|]*\\| (\\S+) \\|");
+    /** A row of the dashboard's table of scripts: the file, then its package and version. */
+    private static final Pattern SCRIPT = Pattern.compile("(?m)^\\| `\\S+` \\| `(\\S+)` (\\S+),");
 
-    /** A heading in the licences of CodeMirror's bundle, which are all MIT. */
+    /** A heading in the licences of CodeMirror's bundle. */
     private static final Pattern BUNDLED_SCRIPT = Pattern.compile("(?m)^# (\\S+) (\\S+)$");
 
     private Components() {}
@@ -49,15 +49,11 @@ final class Components {
             if (library == null) {
                 throw new IllegalStateException(jar + " differs from every library that Maven has resolved");
             }
-            var texts = texts(jar);
-            String table = texts.remove(SCRIPTS);
-            found.add(new Component(library, List.copyOf(texts.values())));
-            if (table != null) {
-                found.addAll(scripts(table, texts.getOrDefault("dashboard/vendor/codemirror.LICENSE", "")));
-            }
+            found.add(read(jar, library));
         }
         if (Files.exists(root.resolve("runtime"))) {
-            found.add(runtime(root.resolve("runtime/release")));
+            found.add(runtime(
+                    properties(Files.readString(root.resolve("runtime/release")).replace("\"", ""))));
         }
         return found;
     }
@@ -70,54 +66,54 @@ final class Components {
         }
     }
 
-    /** A jar's licences and notices, and its table of scripts, by their paths. */
-    private static SortedMap<String, String> texts(Path jar) throws IOException {
-        var texts = new TreeMap<String, String>();
+    private static Component read(Path jar, JsonNode library) throws IOException {
+        var texts = new ArrayList<String>();
+        var parts = new LinkedHashSet<JsonNode>();
         try (var zip = new ZipFile(jar.toFile())) {
             for (var entry : Collections.list(zip.entries())) {
-                if (entry.getName().equals(SCRIPTS)
-                        || LEGAL_FILE.matcher(entry.getName()).matches()) {
-                    texts.put(
-                            entry.getName(),
-                            new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+                String name = entry.getName();
+                if (LEGAL_FILE.matcher(name).matches()) {
+                    texts.add(text(zip, entry));
+                }
+                if (name.endsWith("/VENDOR.md") || name.endsWith("/codemirror.LICENSE")) {
+                    var rows = (name.endsWith(".md") ? SCRIPT : BUNDLED_SCRIPT).matcher(text(zip, entry));
+                    rows.results().forEach(row -> parts.add(described("npm", row.group(1), row.group(2))));
+                } else if (name.endsWith("/pom.properties")) {
+                    var pom = properties(text(zip, entry));
+                    String artifact = pom.getProperty("artifactId", "");
+                    if (!artifact.equals(library.path("name").asText())) {
+                        parts.add(described(
+                                "maven/" + pom.getProperty("groupId"), artifact, pom.getProperty("version", "")));
+                    }
                 }
             }
         }
-        return texts;
+        return new Component(library, texts, List.copyOf(parts));
     }
 
-    private static List<Component> scripts(String table, String bundle) {
-        var scripts = new ArrayList<Component>();
-        SCRIPT.matcher(table).results().forEach(row -> scripts.add(script(row.group(1), row.group(2), row.group(3))));
-        BUNDLED_SCRIPT.matcher(bundle).results().forEach(row -> scripts.add(script(row.group(1), row.group(2), "MIT")));
-        return scripts.stream().distinct().toList();
+    private static Component runtime(Properties release) {
+        String version = release.getProperty("JAVA_VERSION", "");
+        var json = described("generic", "openjdk", version);
+        json.put("type", "platform").set("bom-ref", json.path("purl"));
+        json.put("publisher", release.getProperty("IMPLEMENTOR", "unknown"));
+        json.put("cpe", "cpe:2.3:a:oracle:openjdk:" + version + ":*:*:*:*:*:*:*");
+        json.putArray("licenses").addObject().put("expression", "GPL-2.0-only WITH Classpath-exception-2.0");
+        return new Component(json, List.of(), List.of());
     }
 
-    private static Component script(String name, String version, String license) {
-        return new Component(described("library", "npm", name, version, license), List.of());
-    }
-
-    private static Component runtime(Path release) throws IOException {
-        var properties = new Properties();
-        try (var in = Files.newInputStream(release)) {
-            properties.load(in);
-        }
-        String version = properties.getProperty("JAVA_VERSION", "").replace("\"", "");
-        return new Component(
-                described("platform", "generic", "openjdk", version, "GPL-2.0-only WITH Classpath-exception-2.0")
-                        .put("cpe", "cpe:2.3:a:oracle:openjdk:" + version + ":*:*:*:*:*:*:*"),
-                List.of());
-    }
-
-    private static ObjectNode described(String type, String registry, String name, String version, String license) {
-        String url = "pkg:" + registry + "/" + name.replace("@", "%40") + "@" + version;
+    private static ObjectNode described(String origin, String name, String version) {
         var json = JsonNodeFactory.instance.objectNode();
-        json.put("type", type)
-                .put("bom-ref", url)
-                .put("name", name)
-                .put("version", version)
-                .put("purl", url);
-        json.putArray("licenses").addObject().put("expression", license);
-        return json;
+        json.put("type", "library").put("name", name).put("version", version);
+        return json.put("purl", "pkg:" + origin + "/" + name.replace("@", "%40") + "@" + version);
+    }
+
+    private static String text(ZipFile zip, ZipEntry entry) throws IOException {
+        return new String(zip.getInputStream(entry).readAllBytes(), UTF_8);
+    }
+
+    private static Properties properties(String text) throws IOException {
+        var properties = new Properties();
+        properties.load(new StringReader(text));
+        return properties;
     }
 }

@@ -16,13 +16,12 @@ final class Notices {
         Third-party notices
 
         This package contains the following components. The jars are unchanged. Each name is a package URL, which says
-        where the component is published, and the numbers refer to the texts below. The texts for scripts (pkg:npm) are
-        those of muster-dashboard, which contains them.
+        where the component is published, and the numbers refer to the texts below.
         """;
 
     private Notices() {}
 
-    /** @throws IllegalStateException if a jar has no text of its licence, and the Apache licence does not apply */
+    /** @throws IllegalStateException if a component has no text of its licence, and the Apache licence does not apply */
     static String of(List<Component> components, String apacheLicense) throws IOException {
         var notices = new StringBuilder(HEADING);
         var texts = new ArrayList<String>();
@@ -35,7 +34,7 @@ final class Notices {
                 own.add(apacheLicense);
             }
             addition(component.name()).ifPresent(own::add);
-            if (own.isEmpty() && component.isJar()) {
+            if (own.isEmpty()) {
                 throw new IllegalStateException("%s has no text of its licence %s: add %s.txt to the resources of %s"
                         .formatted(
                                 component.reference(),
@@ -53,6 +52,10 @@ final class Notices {
                 }
                 notices.append(" [%d]".formatted(texts.indexOf(text) + 1));
             }
+            component
+                    .parts()
+                    .forEach(part ->
+                            notices.append("\n    contains " + part.path("purl").asText()));
         }
         for (int i = 0; i < texts.size(); i++) {
             notices.append("\n\n%s [%d]\n\n%s".formatted("=".repeat(72), i + 1, texts.get(i)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.UUID;
 
@@ -23,13 +24,22 @@ final class Sbom {
                 .put("name", name)
                 .put("version", version);
         subject.putArray("licenses").addObject().put("expression", "Apache-2.0");
-        sbom.putArray("components")
-                .addAll(components.stream().map(Component::json).toList());
+        var all = sbom.putArray("components");
+        for (var component : components) {
+            all.add(component.json());
+            // Not nested, because some scanners read only the top level.
+            for (var part : component.parts()) {
+                var copy = part.<ObjectNode>deepCopy().put("description", "A part of " + component.name());
+                all.add(copy.put(
+                        "bom-ref",
+                        component.reference() + " " + part.path("purl").asText()));
+            }
+        }
 
         var dependencies = sbom.putArray("dependencies");
         var ofSubject = dependencies.addObject().put("ref", name).putArray("dependsOn");
         components.stream()
-                .filter(component -> component.isOurs() || !component.isJar())
+                .filter(component -> component.isOurs() || component.name().equals("openjdk"))
                 .forEach(component -> ofSubject.add(component.reference()));
         for (var library : libraries.path("dependencies")) {
             if (references.contains(library.path("ref").asText())) {

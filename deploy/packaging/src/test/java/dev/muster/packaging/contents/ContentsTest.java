@@ -79,18 +79,28 @@ class ContentsTest {
     }
 
     @Test
-    void theSbomHasTheDashboardsScripts() throws IOException {
+    void theSbomHasTheScriptsAndLibrariesInsideJars() throws IOException {
         var files = new HashMap<String, String>();
         for (var name : List.of("dashboard/vendor/VENDOR.md", "dashboard/vendor/codemirror.LICENSE")) {
             try (var file = ClassLoader.getSystemResourceAsStream(name)) {
                 files.put(name, new String(file.readAllBytes(), UTF_8));
             }
         }
+        files.put("META-INF/maven/a/dashboard/pom.properties", "groupId=a\nartifactId=dashboard\nversion=1");
+        files.put("META-INF/maven/b/copied/pom.properties", "groupId=b\nartifactId=copied\nversion=2");
         library("dashboard", "Apache-2.0", files);
 
         assertThat(write().path("components").findValuesAsText("name"))
                 .containsOnlyOnce(
-                        "idiomorph", "uplot", "@xterm/xterm", "@xterm/addon-fit", "@codemirror/view", "crelt");
+                        "idiomorph",
+                        "uplot",
+                        "@xterm/xterm",
+                        "@xterm/addon-fit",
+                        "@codemirror/view",
+                        "crelt",
+                        "dashboard",
+                        "copied");
+        assertThat(root.resolve("THIRD-PARTY-NOTICES.txt")).content().contains("contains pkg:maven/b/copied@2\n");
     }
 
     @Test
