@@ -94,6 +94,7 @@ replace_jars() {
         cp "$built" "$jar"
         touch --reference "$root/bin/muster" "$jar"
     done
+    "$deploy/lib/startup-classes.sh" >"$root/lib/cli/classes.list"
     "$deploy/lib/startup-cache.sh" "$root/bin/muster"
     package=$work/muster_replaced.deb
     dpkg-deb -Znone --root-owner-group --build "$work/replaced" "$package" >"$work/log"

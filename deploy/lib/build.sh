@@ -84,7 +84,7 @@ build_with() {
     mkdir -p "$tree/deploy/target"
     rm -f "$tests_stamp" "$tree/deploy/target/built-by-scripts"
     # Maven only adds jars there, and one of an earlier version or of a renamed module would hide current classes.
-    rm -f "$tree"/deploy/{cli,node,packaging}/target/{,lib/}muster-*.jar
+    rm -f "$tree"/deploy/{cli,node}/target/{muster-,lib/}*.jar
     started=$(mktemp)
     commit=$(commit_name)
     printf '%s\n' "$commit" >"$started"
