@@ -15,7 +15,10 @@ updates:
     schedule:
       interval: monthly
     groups:
-      scripts:
+      # These are shipped: bundle them again, as the dashboard's VENDOR.md says.
+      editor:
+        patterns: ["@codemirror/*", "@lezer/*", esbuild]
+      tests:
         patterns: ["*"]
 
   - package-ecosystem: github-actions

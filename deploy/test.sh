@@ -11,6 +11,7 @@
 #   --list                  only print the names of the jobs
 # Without root or namespaces, it runs what it can. It ends with what it left out, the failures, and "N passed, N failed, N skipped".
 # MUSTER_SEED replaces the seed 1. MUSTER_GROUP adds a group to the run, or all.
+# With MUSTER_NEED_ALL=yes, every run fails if something is missing, as --all does.
 
 # shellcheck disable=SC2034,SC2154 # shared with the sourced files
 set -euo pipefail
@@ -44,7 +45,7 @@ repeat_command() {
 }
 
 # leave_out WHAT REASON: for lack of something that the tests need.
-leave_out() { if [ -n "$all" ]; then fail "$1: $2"; else skip "$@"; fi; }
+leave_out() { if [ -n "$all${MUSTER_NEED_ALL:-}" ]; then fail "$1: $2"; else skip "$@"; fi; }
 
 without_clusters() { grep -E '^(units|build build|prepare sid) ' <<<"$jobs"; }
 
@@ -79,7 +80,7 @@ set_up() {
     elif [ "${chosen[*]}" = usual ]; then
         "$deploy/host-setup.sh" --usual-tests
     elif [[ " ${chosen[*]} " == *" clients "* ]]; then
-        MUSTER_NEED_ALL=$all "$deploy/host-setup.sh" --all-tests
+        MUSTER_NEED_ALL=$all${MUSTER_NEED_ALL:-} "$deploy/host-setup.sh" --all-tests
     else
         "$deploy/host-setup.sh" --tests
     fi

@@ -8,6 +8,11 @@ on:
 permissions:
   contents: read
 
+# Named, so that a failure inside a pipe fails the step.
+defaults:
+  run:
+    shell: bash
+
 jobs:
   test:
     uses: ./.github/workflows/test.yml

@@ -10,6 +10,11 @@ on:
 permissions:
   contents: read
 
+# Named, so that a failure inside a pipe fails the step.
+defaults:
+  run:
+    shell: bash
+
 jobs:
   lint:
     runs-on: ubuntu-24.04
@@ -46,6 +51,7 @@ jobs:
         group: ${{ fromJSON(needs.plan.outputs.groups) }}
     env:
       GROUP: ${{ matrix.group }}
+      MUSTER_NEED_ALL: "yes"
     steps:
       - uses: actions/checkout@v5
         with:
@@ -53,7 +59,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: sudo --preserve-env=JAVA_HOME,MAMBA_EXE deploy/test.sh --group "$GROUP"
+      - name: Remove the runner's Docker, because the tests install their own
+        run: sudo apt-get purge --yes 'docker-ce*' containerd.io
+      - run: sudo --preserve-env=JAVA_HOME,MAMBA_EXE,MUSTER_NEED_ALL deploy/test.sh --group "$GROUP"
       - if: failure()
         run: sudo chmod -R a+rX deploy/target/test-results
       - if: failure()
