@@ -234,7 +234,7 @@ final class GrammarSubjects {
                 Driver.newBuilder().setName(driver).putAllOptions(options).build())) {
             case LogSettings.Discarded _ -> true;
             case LogSettings.Invalid(String problem) -> problem.isBlank();
-            case LogSettings.Kept file -> {
+            case LogSettings.InFiles file -> {
                 try {
                     for (KeySelection keys : List.of(file.labels(), file.variables())) {
                         keys.includes("com.example.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaa");

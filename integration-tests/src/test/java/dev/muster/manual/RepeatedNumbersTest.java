@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RepeatedNumbersTest {
     private static final Pattern LINK = Pattern.compile("speed[.]md#([\\w-]+)");
     private static final Pattern MEASUREMENT =
-            Pattern.compile("(?<!roughly )(?<![\\d.,])(\\d[\\d.,]*(%| (m?s|[kMG]i?B|Gb/s)\\b)|\\d+(,\\d{3})+)");
+            Pattern.compile("(?<![\\d.,])(\\d[\\d.,]*(%| (m?s|[kMG]i?B|Gb/s)\\b)|\\d+(,\\d{3})+)");
 
     private final String speed = Manual.read(Manual.DOCS.resolve("speed.md"));
     private final String readme = Manual.read(Manual.ROOT.resolve("README.md"));
@@ -37,8 +37,7 @@ class RepeatedNumbersTest {
 
     @Test
     void findsANumberThatTheSectionLacks() {
-        assertThat(differences(
-                        "It takes 9.99 s. [A start](speed.md#starting-a-service) takes 0.001 s, or roughly 2 s."))
+        assertThat(differences("It takes 9.99 s. [A start](speed.md#starting-a-service) takes 0.001 s."))
                 .containsExactly("0.001 s is not in #starting-a-service");
     }
 

@@ -2,6 +2,8 @@ package dev.muster.rpc;
 
 /** A call's expected failure: a code and a message for the user. */
 public class RpcFailure extends RuntimeException {
+    /** As in swarm, this text takes the place of a code: Docker's clients and released versions match on it. */
+    public static final String VERSION_CONFLICT = "update out of sequence";
 
     private final RpcCode code;
 

@@ -24,12 +24,12 @@ final class ManagerChannels {
     static final int MAX_STANDBY = 7;
 
     /** @param identity the certificate and the roots with which the channel was opened */
-    private record Kept(ManagedChannel channel, NodeIdentity identity, LeaderWatch watch) {}
+    private record OpenChannel(ManagedChannel channel, NodeIdentity identity, LeaderWatch watch) {}
 
     private final Function<String, ManagedChannel> open;
     private final Supplier<NodeIdentity> identity;
     private final SourceAddress source = new SourceAddress();
-    private final SequencedMap<String, Kept> kept = new LinkedHashMap<>();
+    private final SequencedMap<String, OpenChannel> kept = new LinkedHashMap<>();
 
     ManagerChannels(Function<String, ManagedChannel> open, Supplier<NodeIdentity> identity) {
         this.open = open;
@@ -115,9 +115,10 @@ final class ManagerChannels {
         return one != null && one.identity().equals(identity.get());
     }
 
-    private Kept kept(String address) {
+    private OpenChannel kept(String address) {
         try {
-            return kept.computeIfAbsent(address, to -> new Kept(open.apply(to), identity.get(), new LeaderWatch()));
+            return kept.computeIfAbsent(
+                    address, to -> new OpenChannel(open.apply(to), identity.get(), new LeaderWatch()));
         } catch (IllegalArgumentException e) {
             throw new LinkFailure(String.valueOf(e.getMessage()));
         }

@@ -25,7 +25,7 @@ record LogRecipe(Driver driver, LogSettings.Rotation rotation, LogOrigin origin)
     /** Throws {@link LogFailure} for invalid options. */
     static LogRecipe of(Driver driver, LogOrigin origin) {
         var rotation = switch (LogSettings.of(driver)) {
-            case LogSettings.Kept kept -> kept.rotation();
+            case LogSettings.InFiles kept -> kept.rotation();
             case LogSettings.Discarded _ -> new LogSettings.Rotation(0, 1, false);
             case LogSettings.Invalid(String problem) -> throw new LogFailure(LogFailure.Kind.INVALID, problem);
         };
@@ -42,7 +42,7 @@ record LogRecipe(Driver driver, LogSettings.Rotation rotation, LogOrigin origin)
     }
 
     Optional<LogTarget> target() {
-        return LogSettings.of(driver) instanceof LogSettings.Kept kept ? kept.target() : Optional.empty();
+        return LogSettings.of(driver) instanceof LogSettings.InFiles kept ? kept.target() : Optional.empty();
     }
 
     static Path file(Path directory) {

@@ -33,7 +33,7 @@ final class LogAttributes {
         var command = String.join(" ", OciProcess.arguments(expanded, image.config()));
         var tag = ContainerIds.shortId(id);
         var attributes = new TreeMap<String, String>();
-        if (LogSettings.of(driver) instanceof LogSettings.Kept settings) {
+        if (LogSettings.of(driver) instanceof LogSettings.InFiles settings) {
             attributes.putAll(selected(settings, task, expanded));
             if (!settings.tag().isEmpty()) {
                 tag = tag(
@@ -54,7 +54,7 @@ final class LogAttributes {
         return new LogOrigin(host, id, name, expanded.getImage(), image.digest(), command, now, tag, attributes);
     }
 
-    private static Map<String, String> selected(LogSettings.Kept settings, Task task, ContainerSpec expanded) {
+    private static Map<String, String> selected(LogSettings.InFiles settings, Task task, ContainerSpec expanded) {
         var attributes = new TreeMap<String, String>();
         for (var variable : expanded.getEnvList()) {
             int equals = variable.indexOf('=');

@@ -1,5 +1,6 @@
 package dev.muster.cli.transport;
 
+import dev.muster.rpc.RpcFailure;
 import java.util.regex.Pattern;
 
 /** An error response of the daemon: its code and its message. */
@@ -53,11 +54,9 @@ public final class DaemonFailure extends RuntimeException {
         return daemonMessage.contains("`docker ");
     }
 
-    /**
-     * Whether somebody else has changed the same object since it was read. As in swarm, this has no code: the text is part of the protocol.
-     */
+    /** Whether somebody else has changed the same object since it was read. */
     public boolean isVersionConflict() {
-        return daemonMessage.equals("update out of sequence");
+        return daemonMessage.equals(RpcFailure.VERSION_CONFLICT);
     }
 
     public boolean isNotFound() {

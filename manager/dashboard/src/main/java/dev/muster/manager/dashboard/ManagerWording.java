@@ -10,9 +10,8 @@ final class ManagerWording {
 
     private ManagerWording() {}
 
-    /** As in swarm, this text takes the place of a code: Docker's clients and released versions match on it. */
     static boolean isVersionConflict(RpcFailure failure) {
-        return failure.text().equals("update out of sequence");
+        return failure.text().equals(RpcFailure.VERSION_CONFLICT);
     }
 
     /** A warning among logs is only a text, and may come from a leader of a released version. */

@@ -128,7 +128,7 @@ public final class ServiceSpecCheck {
     public static void log(Driver driver) {
         switch (LogSettings.of(driver)) {
             case LogSettings.Invalid(var problem) -> throw SpecFailure.invalid(problem);
-            case LogSettings.Kept _, LogSettings.Discarded _ -> {}
+            case LogSettings.InFiles _, LogSettings.Discarded _ -> {}
         }
     }
 

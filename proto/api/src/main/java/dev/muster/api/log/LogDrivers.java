@@ -63,7 +63,7 @@ final class LogDrivers {
         var rotation = driver.equals("json-file")
                 ? rotation("", "10m", 3, false)
                 : rotation(target.isPresent() ? "cache-" : "", "20m", 5, true);
-        return new LogSettings.Kept(
+        return new LogSettings.InFiles(
                 rotation, options.keys("labels"), options.keys("env"), options.text("tag", ""), target);
     }
 

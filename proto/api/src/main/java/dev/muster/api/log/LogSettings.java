@@ -23,7 +23,8 @@ public sealed interface LogSettings {
      * @param tag a template whose expansion is added to each line; empty: none
      * @param target the server to which the lines are sent from the files
      */
-    record Kept(Rotation rotation, KeySelection labels, KeySelection variables, String tag, Optional<LogTarget> target)
+    record InFiles(
+            Rotation rotation, KeySelection labels, KeySelection variables, String tag, Optional<LogTarget> target)
             implements LogSettings {}
 
     /**

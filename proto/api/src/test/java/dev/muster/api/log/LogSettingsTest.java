@@ -25,7 +25,7 @@ class LogSettingsTest {
     void theDefaultIsThreeFilesOfTenMegabytes() {
         assertThat(LogSettings.of(Driver.getDefaultInstance()))
                 .isEqualTo(LogSettings.of(driver("json-file")))
-                .isEqualTo(new LogSettings.Kept(
+                .isEqualTo(new LogSettings.InFiles(
                         new LogSettings.Rotation(10_000_000, 3, false), NONE, NONE, "", Optional.empty()));
     }
 
@@ -52,7 +52,7 @@ class LogSettingsTest {
                 "compress",
                 "false");
         assertThat(LogSettings.of(options))
-                .isEqualTo(new LogSettings.Kept(
+                .isEqualTo(new LogSettings.InFiles(
                         new LogSettings.Rotation(500_000, 7, false),
                         new KeySelection(List.of("a", "b"), "^com"),
                         new KeySelection(List.of("REGION"), "_ID$"),
@@ -85,7 +85,7 @@ class LogSettingsTest {
         gelf | gelf-address | udp://:12201 | udp://127.0.0.1:12201
         """)
     void serversAreWhereDockerLooksForThem(String name, String option, String value, String address) {
-        var kept = (LogSettings.Kept) LogSettings.of(driver(name, option, value));
+        var kept = (LogSettings.InFiles) LogSettings.of(driver(name, option, value));
         assertThat(kept.target().orElseThrow().address()).hasToString(address);
     }
 
@@ -119,7 +119,7 @@ class LogSettingsTest {
     })
     void countsSizesAsDockerDoes(String size, long bytes) {
         assertThat(LogSettings.of(driver("json-file", "max-size", size)))
-                .isEqualTo(new LogSettings.Kept(
+                .isEqualTo(new LogSettings.InFiles(
                         new LogSettings.Rotation(bytes, 3, false), NONE, NONE, "", Optional.empty()));
     }
 

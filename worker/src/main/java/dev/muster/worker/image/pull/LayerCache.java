@@ -49,7 +49,7 @@ public final class LayerCache {
         StateLock.Held open();
     }
 
-    private record Kept(LayerReport report, long size, long sinceNanos, StateLock.Held listening) {}
+    private record CachedLayer(LayerReport report, long size, long sinceNanos, StateLock.Held listening) {}
 
     private final Path files;
     private final BlobLinks links;
@@ -62,7 +62,7 @@ public final class LayerCache {
     private final StateLock lock = new StateLock();
 
     /** By digest, oldest first. Guarded by the lock. */
-    private final SequencedMap<String, Kept> layers = new LinkedHashMap<>();
+    private final SequencedMap<String, CachedLayer> layers = new LinkedHashMap<>();
 
     public LayerCache(
             Path directory,
@@ -98,7 +98,7 @@ public final class LayerCache {
                         .isPresent());
     }
 
-    private Optional<Kept> find(String digest) {
+    private Optional<CachedLayer> find(String digest) {
         return lock.read(() -> Optional.ofNullable(layers.get(digest)));
     }
 
@@ -116,7 +116,7 @@ public final class LayerCache {
                 write(layer, content);
                 var key = new byte[BlobTickets.KEY_BYTES];
                 random.nextBytes(key);
-                add(new Kept(
+                add(new CachedLayer(
                         report.setTicketKey(ByteString.copyFrom(key)).build(),
                         layer.size(),
                         nanos.getAsLong(),
@@ -140,7 +140,7 @@ public final class LayerCache {
         }
     }
 
-    private void add(Kept kept) {
+    private void add(CachedLayer kept) {
         try (var _ = lock.hold()) {
             if (layers.isEmpty()) {
                 Thread.ofVirtual().name("layer-cache").start(this::trimUntilEmpty);
@@ -174,7 +174,7 @@ public final class LayerCache {
                                             - layers.firstEntry().getValue().sinceNanos()
                                     >= LIFETIME.toNanos()
                             || !fits(layers.values().stream()
-                                    .mapToLong(Kept::size)
+                                    .mapToLong(CachedLayer::size)
                                     .sum()))) {
                 remove(layers.firstEntry().getKey());
             }

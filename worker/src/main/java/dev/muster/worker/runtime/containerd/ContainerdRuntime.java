@@ -336,7 +336,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
                 Timestamps.instant(container.getCreatedAt()),
                 phase,
                 phase == Phase.ENDED ? 0 : process.map(Process::getPid).orElse(0),
-                process.filter(each -> phase == Phase.ENDED).map(each -> exit(container.getId(), each)));
+                phase == Phase.ENDED ? process.map(each -> exit(container.getId(), each)) : Optional.empty());
     }
 
     private static Phase phase(Status status) {

@@ -74,10 +74,11 @@ public final class SoleManager {
             changes.create(asManager(node, survivor, now));
         }
         // It may have their layers from a backup, and says so in a moment.
-        SharedImages.all(state).stream()
-                .filter(image -> known.isEmpty())
-                .forEach(image -> changes.update(
-                        image.toBuilder().addAwaited(survivor.nodeId()).build()));
+        if (known.isEmpty()) {
+            SharedImages.all(state)
+                    .forEach(image -> changes.update(
+                            image.toBuilder().addAwaited(survivor.nodeId()).build()));
+        }
         return apply(state, changes);
     }
 

@@ -101,10 +101,10 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
 
     /** A later migration of the same name watches it itself. */
     private static boolean movesAgain(ClusterState state, Migration group, MigratedService service) {
-        return Migrations.open(state).stream()
-                .filter(other -> group.getId().equals(Migrations.FINISHED))
-                .flatMap(other -> other.getServicesList().stream())
-                .anyMatch(other -> Names.of(other.getSpec()).equals(Names.of(service.getSpec())));
+        return group.getId().equals(Migrations.FINISHED)
+                && Migrations.open(state).stream()
+                        .flatMap(other -> other.getServicesList().stream())
+                        .anyMatch(other -> Names.of(other.getSpec()).equals(Names.of(service.getSpec())));
     }
 
     /** Who has stopped a service here may start it in the swarm by hand. */

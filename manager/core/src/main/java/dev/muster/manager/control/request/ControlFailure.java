@@ -71,7 +71,7 @@ public final class ControlFailure extends RpcFailure {
      * The object was written since the caller read it. Swarm has no error code for this, so clients match on the text.
      */
     public static ControlFailure outOfSequence() {
-        return new ControlFailure(RpcCode.UNKNOWN, "update out of sequence");
+        return new ControlFailure(RpcCode.UNKNOWN, RpcFailure.VERSION_CONFLICT);
     }
 
     public static ControlFailure unavailable(String message) {

@@ -34,7 +34,7 @@ final class NodeRules {
         ContainerSpec expanded;
         try {
             expanded = SpecTemplates.expand(task.getContainer(), values);
-            if (LogSettings.of(task.getLogDriver()) instanceof LogSettings.Kept settings) {
+            if (LogSettings.of(task.getLogDriver()) instanceof LogSettings.InFiles settings) {
                 Expansion.text(
                         settings.tag(),
                         Placeholders.ofLog(

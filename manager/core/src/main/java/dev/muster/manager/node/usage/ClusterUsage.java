@@ -54,7 +54,7 @@ public final class ClusterUsage {
      */
     public record TaskPoint(Instant at, int cpuPercent, long memoryBytes) {}
 
-    private record Kept<T>(T value, long nanos) {}
+    private record Cached<T>(T value, long nanos) {}
 
     private static final long BYTES_PER_KIB = 1024;
     private static final long BYTES_PER_MIB = 1024 * 1024;
@@ -63,25 +63,25 @@ public final class ClusterUsage {
     private final LeaderUsage leader;
     private final InstantSource clock;
     private final LongSupplier nanoTime;
-    private Kept<UsageView> latest;
-    private final Map<String, Kept<List<Point>>> histories = new LinkedHashMap<>();
-    private final Map<TaskUsageHistoryRequest, Kept<TaskUsageHistoryResponse>> taskHistories = new LinkedHashMap<>();
+    private Cached<UsageView> latest;
+    private final Map<String, Cached<List<Point>>> histories = new LinkedHashMap<>();
+    private final Map<TaskUsageHistoryRequest, Cached<TaskUsageHistoryResponse>> taskHistories = new LinkedHashMap<>();
 
-    private final Map<List<String>, Kept<ServiceUsageResponse>> serviceHistories = new LinkedHashMap<>();
+    private final Map<List<String>, Cached<ServiceUsageResponse>> serviceHistories = new LinkedHashMap<>();
 
     public ClusterUsage(UsageStore own, LeaderUsage leader, InstantSource clock, LongSupplier nanoTime) {
         this.own = own;
         this.leader = leader;
         this.clock = clock;
         this.nanoTime = nanoTime;
-        this.latest = new Kept<>(UsageView.NOTHING, nanoTime.getAsLong() - KEPT.toNanos());
+        this.latest = new Cached<>(UsageView.NOTHING, nanoTime.getAsLong() - KEPT.toNanos());
     }
 
     /** The latest usage of all nodes. */
     public synchronized UsageView latest() {
         if (old(latest)) {
             var view = leader.latest(LATEST).map(this::completed).orElseGet(() -> UsageView.of(own.latest()));
-            latest = new Kept<>(view, nanoTime.getAsLong());
+            latest = new Cached<>(view, nanoTime.getAsLong());
         }
         return latest.value();
     }
@@ -151,11 +151,11 @@ public final class ClusterUsage {
         return usages;
     }
 
-    private <K, V> V cached(Map<K, Kept<V>> cache, K key, Supplier<V> load) {
+    private <K, V> V cached(Map<K, Cached<V>> cache, K key, Supplier<V> load) {
         cache.values().removeIf(this::old);
         var kept = cache.get(key);
         if (kept == null) {
-            kept = new Kept<>(load.get(), nanoTime.getAsLong());
+            kept = new Cached<>(load.get(), nanoTime.getAsLong());
             if (cache.size() < HISTORIES) {
                 cache.put(key, kept);
             }
@@ -172,7 +172,7 @@ public final class ClusterUsage {
                 .toList();
     }
 
-    private boolean old(Kept<?> kept) {
+    private boolean old(Cached<?> kept) {
         return nanoTime.getAsLong() - kept.nanos() >= KEPT.toNanos();
     }
 

@@ -65,9 +65,10 @@ public final class Replacements {
 
     /** The stopping task whose end this one waits for. It holds the slot's ports and devices longer than this one. */
     private Optional<Task> awaitedBy(Task task) {
-        return state.task(task.getReplaces())
-                .filter(old -> task.getDesiredState() == TaskState.TASK_READY)
-                .filter(old -> TaskStates.holds(old) && !TaskStates.active(old));
+        if (task.getDesiredState() != TaskState.TASK_READY) {
+            return Optional.empty();
+        }
+        return state.task(task.getReplaces()).filter(old -> TaskStates.holds(old) && !TaskStates.active(old));
     }
 
     /** Gives a new task the revision with which the earlier task's work goes on, and frees it from dependencies. */

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * Requests a challenge as the authority will, from each address of a name. The result quotes nothing of an answer but
- * its status, because any user who deploys chooses the name. Blocks; any thread.
+ * its status, because any user who deploys chooses the name. Like the authority, and unlike {@code SocketHttp}, it
+ * speaks HTTP/1.1. Blocks; any thread.
  *
  * @param resolver gives no addresses for an unknown name
  */
