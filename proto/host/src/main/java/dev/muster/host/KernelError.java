@@ -1,6 +1,6 @@
 package dev.muster.host;
 
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Recognizes an error of the kernel. Java and containerd pass it on only as its text, in different letter cases. */
 public enum KernelError {
@@ -8,13 +8,13 @@ public enum KernelError {
     READ_ONLY("read-only file system"),
     INPUT_OUTPUT("input/output error");
 
-    private final String text;
+    private final Pattern text;
 
     KernelError(String text) {
-        this.text = text;
+        this.text = Pattern.compile(text, Pattern.CASE_INSENSITIVE);
     }
 
     public boolean caused(Throwable failure) {
-        return String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains(text);
+        return text.matcher(String.valueOf(failure.getMessage())).find();
     }
 }

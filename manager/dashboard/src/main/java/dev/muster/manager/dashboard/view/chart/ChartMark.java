@@ -12,7 +12,6 @@ import dev.muster.api.service.ReleaseText;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.dashboard.view.Images;
 import dev.muster.manager.dashboard.view.PageModel;
-import dev.muster.manager.dashboard.view.stack.DeployRow;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Age;
@@ -156,7 +155,7 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
         var at = Timestamps.instant(deploy.getMeta().getCreatedAt());
         return new ChartMark(
                 at,
-                DeployRow.mark(deploy),
+                markOf(deploy),
                 deploy.getStack() + " #" + deploy.getNumber(),
                 "/stacks/" + deploy.getStack(),
                 "at " + clock(model, at) + ": " + ReleaseText.result(deploy));
@@ -164,5 +163,15 @@ public record ChartMark(Instant at, Instant until, Mark mark, String label, Stri
 
     private static String clock(PageModel model, Instant at) {
         return new Age(at, model.now()).minute();
+    }
+
+    public static Mark markOf(DeployRecord deploy) {
+        return switch (deploy.getResult()) {
+            case SUCCEEDED -> Mark.OK;
+            case IN_PROGRESS -> Mark.RUN;
+            case ROLLED_BACK -> Mark.WARN;
+            case FAILED -> Mark.BAD;
+            case REPLACED, UNRECOGNIZED -> Mark.OFF;
+        };
     }
 }

@@ -165,7 +165,7 @@ public record Definition(List<Group> groups, List<Port> ports) {
                 .toList();
     }
 
-    public static String networkName(ClusterState state, String id) {
+    static String networkName(ClusterState state, String id) {
         return state.network(id).map(Names::of).orElse(id);
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.service.Canaries;
 import dev.muster.api.service.ReleaseText;
 import dev.muster.manager.dashboard.form.DifferenceWords;
 import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.chart.ChartMark;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.text.Age;
@@ -66,7 +67,7 @@ public record DeployRow(
                 model.age(deploy.getMeta().getCreatedAt()),
                 deploy.getActor().getName(),
                 FollowCalls.shortCommit(deploy.getCommit()),
-                mark(deploy),
+                ChartMark.markOf(deploy),
                 canary.isEmpty() ? Words.capitalized(ReleaseText.result(deploy)) : "On trial",
                 changes(deploy),
                 canary.isEmpty() ? deploy.getDetail() : canary + " runs it in canaries first",
@@ -75,16 +76,6 @@ public record DeployRow(
                         deploy,
                         part -> (part.getResult() == Result.FAILED || part.getResult() == Result.ROLLED_BACK)
                                 && state.service(part.getId()).isPresent()));
-    }
-
-    public static Mark mark(DeployRecord deploy) {
-        return switch (deploy.getResult()) {
-            case SUCCEEDED -> Mark.OK;
-            case IN_PROGRESS -> Mark.RUN;
-            case ROLLED_BACK -> Mark.WARN;
-            case FAILED -> Mark.BAD;
-            case REPLACED, UNRECOGNIZED -> Mark.OFF;
-        };
     }
 
     /** The result and its detail in one line. The detail of a rollback says what was rolled back. */

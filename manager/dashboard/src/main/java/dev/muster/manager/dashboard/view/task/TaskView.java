@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view.task;
 
 import dev.muster.api.Explained;
+import dev.muster.api.Names;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Service;
@@ -18,7 +19,6 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.chart.ChartPanel;
 import dev.muster.manager.dashboard.view.chart.UsageCharts;
-import dev.muster.manager.dashboard.view.service.Definition;
 import dev.muster.manager.monitoring.health.Cause;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.monitoring.health.Mark;
@@ -212,7 +212,7 @@ public record TaskView(
 
     private static Address address(ClusterState state, NetworkAttachment attachment) {
         return new Address(
-                Definition.networkName(state, attachment.getNetworkId()),
+                state.network(attachment.getNetworkId()).map(Names::of).orElse(attachment.getNetworkId()),
                 (attachment.getAddress() + " " + attachment.getAddress6())
                         .replaceAll("/[0-9]+", "")
                         .strip());
