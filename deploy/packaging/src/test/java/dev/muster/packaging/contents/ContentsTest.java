@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class ContentsTest {
         var jar = root.resolve("lib/" + name + ".jar");
         try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
             zip.setComment(name);
-            for (var file : files.entrySet()) {
+            for (var file : new TreeMap<>(files).entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
                 zip.write(file.getValue().getBytes(UTF_8));
             }
