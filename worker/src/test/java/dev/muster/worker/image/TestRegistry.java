@@ -21,6 +21,7 @@ public final class TestRegistry implements AutoCloseable {
 
     public static final String USER = "puller";
     public static final String PASSWORD = "s3cret with spaces";
+    private static final String OWN_NAMES = "IP:127.0.0.1,DNS:localhost";
 
     private final Path directory;
     private final int port;
@@ -47,15 +48,20 @@ public final class TestRegistry implements AutoCloseable {
     }
 
     public static TestRegistry start(Path directory) throws IOException, InterruptedException {
-        return start(directory, true);
+        return start(directory, true, OWN_NAMES);
+    }
+
+    /** Its certificate is for another host. */
+    public static TestRegistry startMisnamed(Path directory) throws IOException, InterruptedException {
+        return start(directory, true, "DNS:other.test");
     }
 
     /** Speaks plain HTTP. */
     public static TestRegistry startPlain(Path directory) throws IOException, InterruptedException {
-        return start(directory, false);
+        return start(directory, false, OWN_NAMES);
     }
 
-    private static TestRegistry start(Path directory, boolean tls) throws IOException, InterruptedException {
+    private static TestRegistry start(Path directory, boolean tls, String names) throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("certs"));
         int port = TestPorts.reserve();
         run(List.of(
@@ -72,7 +78,7 @@ public final class TestRegistry implements AutoCloseable {
                 "-subj",
                 "/CN=test registry",
                 "-addext",
-                "subjectAltName=IP:127.0.0.1,DNS:localhost",
+                "subjectAltName=" + names,
                 "-keyout",
                 directory.resolve("key.pem").toString(),
                 "-out",

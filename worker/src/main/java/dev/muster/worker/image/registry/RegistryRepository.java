@@ -303,10 +303,9 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
         String reason;
         String remedy = "check that the registry is running and that this node can reach it";
         if (e instanceof SSLException) {
-            reason = "no trusted TLS connection: " + e.getMessage();
-            remedy = "put its CA certificate in " + configuration.resolve(ref.registry()) + "/ca.crt, or set "
-                    + "server = \"http://" + session.endpoint().host()
-                    + "\" in hosts.toml there if it uses plain HTTP";
+            var problem = RegistryTls.explain(e, session.endpoint().host(), configuration.resolve(ref.registry()));
+            reason = "no trusted TLS connection: " + problem.reason();
+            remedy = problem.remedy();
         } else if (e instanceof HttpTimeoutException) {
             reason = "it does not respond in time";
         } else if (e instanceof UnknownHostException

@@ -14,7 +14,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManager;
@@ -45,6 +48,29 @@ final class RegistryTls {
                     "a registry's certificates or keys cannot be used: " + e.getMessage() + " (" + settings + ")",
                     e);
         }
+    }
+
+    record Problem(String reason, String remedy) {}
+
+    /** @param folder the registry's folder in certs.d */
+    static Problem explain(IOException handshake, String host, Path folder) {
+        Throwable cause = handshake;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String text = String.valueOf(cause.getMessage()).replaceFirst("[.]$", "");
+        String file = folder + "/hosts.toml";
+        return switch (cause) {
+            case CertificateExpiredException _, CertificateNotYetValidException _ ->
+                new Problem("its certificate is not valid now (" + text + ")", "renew it, or set this host's clock");
+            case CertificateException _ ->
+                new Problem(
+                        "its certificate does not fit (" + text + ")",
+                        "give it a certificate for its name, or set skip_verify = true in " + file);
+            case GeneralSecurityException _ ->
+                new Problem("its certificate has no trusted CA", "put its CA certificate in " + folder + "/ca.crt");
+            default -> new Problem(text, "if it uses plain HTTP, set server = \"http://" + host + "\" in " + file);
+        };
     }
 
     private static TrustManager[] trust(TlsSettings settings) throws GeneralSecurityException, IOException {

@@ -179,7 +179,24 @@ class ContainerdImagesRealTest {
             assertThatThrownBy(() -> new DigestResolver(untrusting).resolve(ref, registry.auth()))
                     .isInstanceOfSatisfying(
                             ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.UNREACHABLE))
-                    .hasMessageContaining("ca.crt");
+                    .hasMessageEndingWith("has no trusted CA; put its CA certificate in " + strict + "/ca.crt");
+        }
+    }
+
+    @Test
+    void aCertificateForAnotherNameIsAcceptedOnlyAsTheMessageAdvises() throws Exception {
+        try (TestRegistry misnamed = TestRegistry.startMisnamed(temporary.resolve("misnamed"));
+                RegistryClient client = new RegistryClient(new RegistryHosts(misnamed.hostsDirectory()), System::nanoTime)) {
+            ImageReference missing = ImageReference.parse(misnamed.host() + "/team/none:1");
+            Path file = misnamed.hostsDirectory().resolve(misnamed.host()).resolve("hosts.toml");
+            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
+                    .hasMessageEndingWith("give it a certificate for its name, or set skip_verify = true in " + file);
+
+            Files.writeString(file, "skip_verify = true");
+
+            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
+                    .isInstanceOfSatisfying(
+                            ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND));
         }
     }
 
