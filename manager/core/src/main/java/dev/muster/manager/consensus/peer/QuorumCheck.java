@@ -76,7 +76,8 @@ record QuorumCheck(ReadLog log, ClusterStates states) {
         int needed = Math.max(1, silent.size() - (all - 1) / 2);
         var cause = silent.size() + " of " + all + " managers do not respond: " + String.join(", ", names);
         var advice = "Without more than half of them nothing can be read or changed. Tasks that run keep running, but"
-                + " none is started, not even after a reboot. Bring "
+                + " none is started, not even after a reboot. Try again first: a changed address or an overload can"
+                + " cause this for some seconds. Bring "
                 + needed + " of them back" + (locked ? ", and unlock what was restarted (muster swarm unlock)" : "")
                 + ". They may be working without this one, with a newer state: check their hosts. Only if they are lost"
                 + " permanently, continue with this manager alone: muster swarm init --force-new-cluster";

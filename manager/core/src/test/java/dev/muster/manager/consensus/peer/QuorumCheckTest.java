@@ -39,7 +39,7 @@ class QuorumCheckTest {
 
         assertThat(problem().orElseThrow())
                 .startsWith("2 of 3 managers do not respond: c:2378, host-2 (10.0.0.2:2377).")
-                .contains("Bring 1 of them back", "muster swarm init --force-new-cluster");
+                .containsSubsequence("Try again", "Bring 1 of them back", "muster swarm init --force-new-cluster");
     }
 
     @Test
