@@ -111,12 +111,9 @@ public final class NodeUpgrade {
                 ways,
                 way -> Attempt.of(() -> {
                     // A manager that is down may only be locked.
-                    Optional<String> problem = way.node()
+                    way.node()
                             .filter(node -> unlockKey.isEmpty() || !Nodes.isManager(node))
-                            .flatMap(Nodes::problem);
-                    if (problem.isPresent()) {
-                        throw UpgradePlan.notWorking(problem.get());
-                    }
+                            .ifPresent(UpgradePlan::requireWorking);
                     return plan.decide(host(way).inspect(managerIp), way.node(), all);
                 }));
         Map<Step, Way> open = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package dev.muster.cli.host;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.NodeState;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.host.Packages.Deb;
 import dev.muster.cli.node.NodeNames;
@@ -58,9 +59,8 @@ record UpgradePlan(Packages packages, PackageVersion version) {
         if (expected.isPresent() && !expected.get().getId().equals(node.getId())) {
             throw new CommandFailure("ssh connects to another node, " + NodeNames.of(node) + " (" + node.getId() + ")");
         }
-        Optional<String> problem = Nodes.problem(node);
-        if (problem.isPresent() && !locked) {
-            throw notWorking(problem.get());
+        if (!locked) {
+            requireWorking(node);
         }
         PackageVersion from = host.installed()
                 .orElseThrow(() ->
@@ -80,8 +80,16 @@ record UpgradePlan(Packages packages, PackageVersion version) {
         return new Step(node, from, packages.toInstall(deb, host), true, locked);
     }
 
-    static CommandFailure notWorking(String problem) {
-        return new CommandFailure(problem + ": bring it back, remove it, or specify the other hosts as arguments");
+    static void requireWorking(Node node) {
+        Optional<String> problem = Nodes.problem(node);
+        if (problem.isEmpty()) {
+            return;
+        }
+        String name = NodeNames.of(node);
+        throw new CommandFailure(
+                node.getStatus().getState() == NodeState.NODE_READY && !node.hasManagerStatus()
+                        ? name + " has not joined the managers: run `muster node demote " + name + "`, and promote it after the upgrade"
+                        : problem.get() + ": bring it back, remove it, or specify the other hosts as arguments");
     }
 
     /** A locked daemon does not know its id, so its name and its address must do. */

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.host.Packages.Deb;
@@ -88,6 +89,14 @@ class UpgradePlanTest {
                 .hasMessage("ssh connects to another node, node-4 (id4)");
         assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.empty(), List.of(down(worker(4)))))
                 .hasMessageStartingWith("node-4 is Down");
+    }
+
+    @Test
+    void aHostThatIsTooOldToJoinTheManagersIsUpgradedAsAWorker() {
+        var refused = worker(4).toBuilder();
+        refused.getSpecBuilder().setRole(NodeRole.ROLE_MANAGER);
+        assertThatThrownBy(() -> PLAN.decide(member(4, "muster=" + OLD), Optional.empty(), List.of(refused.build())))
+                .hasMessageContaining("`muster node demote node-4`");
     }
 
     @Test
