@@ -130,7 +130,7 @@ public final class Daemon implements AutoCloseable {
             throw unreachable(failure);
         }
         if (exchange.status() / 100 != 2) {
-            throw refusal(exchange.status(), answer);
+            throw refusal(path, exchange.status(), answer);
         }
         return answer;
     }
@@ -142,7 +142,7 @@ public final class Daemon implements AutoCloseable {
             HttpExchange exchange = HttpExchange.send(
                     connection, "POST", call.path(), "application/connect+proto", Envelopes.of(request));
             if (exchange.status() / 100 != 2) {
-                throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
+                throw refusal(call.path(), exchange.status(), exchange.bytes(Envelopes.MAX));
             }
             connection.waitForever();
             receive(exchange.body(), call.responses(), messages);
@@ -161,7 +161,7 @@ public final class Daemon implements AutoCloseable {
                         }
                     });
             if (exchange.status() / 100 != 2) {
-                throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
+                throw refusal(call.path(), exchange.status(), exchange.bytes(Envelopes.MAX));
             }
             var answers = new ArrayList<R>();
             receive(exchange.body(), call.responses(), answers::add);
@@ -194,7 +194,7 @@ public final class Daemon implements AutoCloseable {
         try {
             HttpExchange exchange = HttpExchange.upgrade(connection, path, contentType, body);
             if (exchange.status() != HttpExchange.UPGRADED) {
-                throw refusal(exchange.status(), exchange.bytes(maxRefusalBytes));
+                throw refusal(path, exchange.status(), exchange.bytes(maxRefusalBytes));
             }
             connection.waitForever();
             return connection;
@@ -208,6 +208,15 @@ public final class Daemon implements AutoCloseable {
         for (var next = Envelopes.next(body, response); next.isPresent(); next = Envelopes.next(body, response)) {
             messages.accept(next.get());
         }
+    }
+
+    private static DaemonFailure refusal(String path, int status, byte[] body) {
+        DaemonFailure failure = refusal(status, body);
+        if (!failure.isUnknownCall() || !path.startsWith("/muster.")) {
+            return failure;
+        }
+        String hint = ": the daemon is too old for this command, or is not Muster's";
+        return new DaemonFailure(failure.code(), failure.daemonMessage() + hint, false);
     }
 
     static DaemonFailure refusal(int status, byte[] body) {

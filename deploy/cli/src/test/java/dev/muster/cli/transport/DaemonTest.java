@@ -49,6 +49,14 @@ class DaemonTest {
     }
 
     @Test
+    void onlyAnUnknownCallSaysThatTheDaemonIsTooOld() {
+        server.refuse(ControlCalls.getService(), 404, "", "page not found");
+        server.raw("/volumes/db", _ -> FakeDaemon.refusal(404, "", "no such volume"));
+        assertThatThrownBy(this::get).hasMessageContaining("too old for this command");
+        assertThatThrownBy(() -> daemon.json("/volumes/db")).hasMessageEndingWith("no such volume");
+    }
+
+    @Test
     void keepsAConnectionOpenBetweenCallsThatAreFarApart() {
         String answerWithPid = """
             while read -r line; do
