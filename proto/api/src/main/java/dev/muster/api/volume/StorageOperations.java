@@ -88,7 +88,7 @@ public final class StorageOperations {
             case WAITING -> "waiting";
             case PREPARING -> "checking that the tasks can start there";
             case COPYING -> switches(operation) ? "copying" : "running";
-            case STOPPING -> "stopping the tasks";
+            case STOPPING -> "stopping any tasks that use " + String.join(", ", names(operation));
             case SWITCHING -> "switching to the copy";
             case STARTING -> "starting the tasks";
             case DONE ->
