@@ -61,7 +61,8 @@ public final class TestRegistry implements AutoCloseable {
         return start(directory, false, OWN_NAMES);
     }
 
-    private static TestRegistry start(Path directory, boolean tls, String names) throws IOException, InterruptedException {
+    private static TestRegistry start(Path directory, boolean tls, String names)
+            throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("certs"));
         int port = TestPorts.reserve();
         run(List.of(

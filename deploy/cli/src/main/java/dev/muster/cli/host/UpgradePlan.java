@@ -88,7 +88,8 @@ record UpgradePlan(Packages packages, PackageVersion version) {
         String name = NodeNames.of(node);
         throw new CommandFailure(
                 node.getStatus().getState() == NodeState.NODE_READY && !node.hasManagerStatus()
-                        ? name + " has not joined the managers: run `muster node demote " + name + "`, and promote it after the upgrade"
+                        ? name + " has not joined the managers: run `muster node demote " + name
+                                + "`, and promote it after the upgrade"
                         : problem.get() + ": bring it back, remove it, or specify the other hosts as arguments");
     }
 

@@ -59,7 +59,7 @@ final class RegistryTls {
             cause = cause.getCause();
         }
         String text = String.valueOf(cause.getMessage()).replaceFirst("[.]$", "");
-        String file = folder + "/hosts.toml";
+        Path file = folder.resolve("hosts.toml");
         return switch (cause) {
             case CertificateExpiredException _, CertificateNotYetValidException _ ->
                 new Problem("its certificate is not valid now (" + text + ")", "renew it, or set this host's clock");
@@ -68,7 +68,10 @@ final class RegistryTls {
                         "its certificate does not fit (" + text + ")",
                         "give it a certificate for its name, or set skip_verify = true in " + file);
             case GeneralSecurityException _ ->
-                new Problem("its certificate has no trusted CA", "put its CA certificate in " + folder + "/ca.crt");
+                new Problem(
+                        "its certificate has no trusted CA",
+                        "put its CA certificate in " + folder + "/ca.crt"
+                                + (Files.exists(file) ? ", and set ca = \"ca.crt\" in hosts.toml there" : ""));
             default -> new Problem(text, "if it uses plain HTTP, set server = \"http://" + host + "\" in " + file);
         };
     }

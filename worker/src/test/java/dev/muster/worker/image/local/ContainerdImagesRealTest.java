@@ -179,14 +179,15 @@ class ContainerdImagesRealTest {
             assertThatThrownBy(() -> new DigestResolver(untrusting).resolve(ref, registry.auth()))
                     .isInstanceOfSatisfying(
                             ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.UNREACHABLE))
-                    .hasMessageEndingWith("has no trusted CA; put its CA certificate in " + strict + "/ca.crt");
+                    .hasMessageContainingAll("has no trusted CA", strict + "/ca.crt", "set ca = \"ca.crt\"");
         }
     }
 
     @Test
     void aCertificateForAnotherNameIsAcceptedOnlyAsTheMessageAdvises() throws Exception {
         try (TestRegistry misnamed = TestRegistry.startMisnamed(temporary.resolve("misnamed"));
-                RegistryClient client = new RegistryClient(new RegistryHosts(misnamed.hostsDirectory()), System::nanoTime)) {
+                RegistryClient client =
+                        new RegistryClient(new RegistryHosts(misnamed.hostsDirectory()), System::nanoTime)) {
             ImageReference missing = ImageReference.parse(misnamed.host() + "/team/none:1");
             Path file = misnamed.hostsDirectory().resolve(misnamed.host()).resolve("hosts.toml");
             assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
