@@ -181,7 +181,10 @@ class ReleasesIT {
         });
 
         awaitVersion("v2");
-        awaitNotifications("store_web", 3);
+        // The rollback by hand was reported too, if it came before its deploy had succeeded.
+        Eventually.within(
+                SOON,
+                () -> assertThat(outside.notifications("the canaries failed")).hasSize(1));
     }
 
     @Test
