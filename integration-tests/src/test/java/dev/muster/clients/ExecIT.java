@@ -69,6 +69,8 @@ class ExecIT {
                         .ok())
                 .isEqualTo("3000000");
         assertThat(type(1, "muster exec box nosuch").exit()).isEqualTo(127);
+        assertThat(type(1, "muster exec box /nosuch").exit()).isEqualTo(127);
+        assertThat(type(1, "muster exec -w /nosuch box true").exit()).isEqualTo(126);
         assertThat(type(WORKER, "muster exec box.2 hostname").ok()).isEqualTo("box-2");
         assertThat(type(WORKER, "muster exec elsewhere ls").err()).contains("This node is not a swarm manager");
     }

@@ -6,8 +6,8 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ExecStarted;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.container.ContainerIds;
-import dev.muster.api.text.LetterCase;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.runtime.ContainerRuntime;
@@ -109,10 +109,7 @@ final class ExecServer {
         if (failure.kind() != RuntimeFailure.Kind.INVALID) {
             return 1;
         }
-        // Each OCI runtime words this error differently.
-        var reason = LetterCase.lower(String.valueOf(failure.getMessage()));
-        boolean missing = reason.contains("not found") || reason.contains("no such file");
-        return missing && !reason.contains("chdir") ? NO_SUCH_COMMAND : CANNOT_RUN;
+        return failure.reason().getCode() == Code.COMMAND_NOT_FOUND ? NO_SUCH_COMMAND : CANNOT_RUN;
     }
 
     private static ExecEnd failure(int code, String why) {

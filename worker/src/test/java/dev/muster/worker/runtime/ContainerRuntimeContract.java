@@ -188,10 +188,14 @@ public interface ContainerRuntimeContract {
             assertThat(echo.errors().readAllBytes()).isEmpty();
             assertThat(echo.await(TIMEOUT)).contains(0);
         }
-        assertThatThrownBy(() -> runtime().begin(plan.id(), ExecCommand.of("no-such-command"), false))
-                .isInstanceOfSatisfying(
-                        RuntimeFailure.class, each -> assertThat(each.kind()).isEqualTo(RuntimeFailure.Kind.INVALID))
-                .hasMessageContaining("not found in $PATH");
+        for (var missing : List.of("no-such-command", "/no-such-command", "./no-such-command")) {
+            assertThatThrownBy(() -> runtime().begin(plan.id(), ExecCommand.of(missing), false))
+                    .isInstanceOfSatisfying(RuntimeFailure.class, each -> {
+                        assertThat(each.kind()).isEqualTo(RuntimeFailure.Kind.INVALID);
+                        assertThat(each.reason().getCode()).isEqualTo(Code.COMMAND_NOT_FOUND);
+                    })
+                    .hasMessageContaining(missing);
+        }
     }
 
     @Test

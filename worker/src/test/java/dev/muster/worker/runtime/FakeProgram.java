@@ -12,7 +12,7 @@ import java.util.Set;
 final class FakeProgram {
 
     /** Stands for a command that no image has. */
-    private static final Set<String> MISSING = Set.of("no-such-command");
+    private static final Set<String> MISSING = Set.of("no-such-command", "/no-such-command", "./no-such-command");
 
     private FakeProgram() {}
 

@@ -159,13 +159,7 @@ public final class FakeRuntime implements ContainerRuntime {
             if (FakeProgram.args(plan).isEmpty()) {
                 throw new RuntimeFailure(Kind.INVALID, "no command specified");
             }
-            if (!FakeProgram.exists(FakeProgram.args(plan).getFirst())) {
-                var missing = Explained.of(
-                        Code.COMMAND_NOT_FOUND,
-                        FakeProgram.args(plan).getFirst(),
-                        "executable file not found in $PATH");
-                throw new RuntimeFailure(Kind.INVALID, missing, null);
-            }
+            requireProgram(FakeProgram.args(plan).getFirst());
             return containers.put(plan.id(), new Container(plan, clock.instant()));
         });
     }
@@ -252,6 +246,13 @@ public final class FakeRuntime implements ContainerRuntime {
         return answer.run(containerId, plan);
     }
 
+    private static void requireProgram(String program) {
+        if (!FakeProgram.exists(program)) {
+            var missing = Explained.of(Code.COMMAND_NOT_FOUND, program, "`" + program + "` not found in $PATH");
+            throw new RuntimeFailure(Kind.INVALID, missing, null);
+        }
+    }
+
     @Override
     public RunningCommand begin(String containerId, ExecCommand command, boolean withInput) {
         return locked(() -> {
@@ -259,9 +260,7 @@ public final class FakeRuntime implements ContainerRuntime {
             if (known(containerId).phase != Phase.RUNNING) {
                 throw new RuntimeFailure(Kind.NOT_FOUND, "container " + containerId + " is not running");
             }
-            if (!FakeProgram.exists(command.args().getFirst())) {
-                throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");
-            }
+            requireProgram(command.args().getFirst());
             FakeCommand started = new FakeCommand(command, maxCommandWait);
             startedCommands.add(started);
             return started;

@@ -62,11 +62,8 @@ record ExecProcess(ContainerdClient client, LongSupplier nanos, String container
                     .getPid();
         } catch (StatusRuntimeException e) {
             if (ContainerdClient.refused(e)) {
-                throw new RuntimeFailure(
-                        Kind.INVALID,
-                        FailureText.reason(FailureText.naming(
-                                program, String.valueOf(e.getStatus().getDescription()))),
-                        e);
+                var words = String.valueOf(e.getStatus().getDescription());
+                throw new RuntimeFailure(Kind.INVALID, FailureText.ofExec(program, words), e);
             }
             throw client.failure("run " + program + " in container " + containerId, e);
         }

@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.text.LetterCase;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +62,13 @@ final class FailureText {
             }
         }
         return Explained.of(Code.OTHER, text);
+    }
+
+    /** Why a command does not start in a running container. A missing working directory is not a missing command. */
+    static Explained ofExec(String program, String words) {
+        var lower = LetterCase.lower(words);
+        boolean missing = (lower.contains("not found") || lower.contains("no such file")) && !lower.contains("chdir");
+        return Explained.of(missing ? Code.COMMAND_NOT_FOUND : Code.OTHER, program, reason(naming(program, words)));
     }
 
     /** @param what completes "cannot …" */
