@@ -72,8 +72,8 @@ public final class JobRuns {
     /** Such as {@code run 4 failed on node-3 with exit code 1}, or {@code run 7 timed out: not complete after 2h}. */
     public static String describe(JobRun run) {
         String message = run.getMessage();
-        // The stored runs of released versions tell only by this word that the message begins with a node.
+        // The message about a failed task begins with its node.
         return "run " + (run.getIteration() == 0 ? "" : run.getIteration() + " ") + result(run)
-                + (message.isEmpty() ? "" : (message.startsWith("on ") ? " " : ": ") + message);
+                + (message.isEmpty() ? "" : (run.getFailedTask().isEmpty() ? ": " : " ") + message);
     }
 }
