@@ -16,6 +16,10 @@ public class RpcFailure extends RuntimeException {
         return code;
     }
 
+    public final boolean isVersionConflict() {
+        return text().equals(VERSION_CONFLICT);
+    }
+
     public final String text() {
         String message = getMessage();
         return message == null ? code.wireName() : message;

@@ -131,7 +131,7 @@ record Actions(Router router, Supplier<Control> control, Runnable changed) {
     }
 
     private static HttpFailure refused(RpcFailure failure) {
-        return ManagerWording.isVersionConflict(failure)
+        return failure.isVersionConflict()
                 ? Form.changed()
                 : new HttpFailure(failure.code().httpStatus(), failure.text());
     }

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.LegacyReasons;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogPlace;
@@ -164,9 +165,8 @@ final class LogLines {
     private static void warn(ServiceLogsResponse response, LineWriter writer) throws IOException {
         if (!response.getWarning().isEmpty()) {
             // A change of leader loses no lines: the browser reads again from the new one.
-            writer.note(
-                    ManagerWording.isLeaderChange(response.getWarning()) ? "interrupted" : "warning",
-                    response.getWarning());
+            boolean leaderChanged = response.getLeaderChanged() || LegacyReasons.isLeaderChange(response.getWarning());
+            writer.note(leaderChanged ? "interrupted" : "warning", response.getWarning());
         }
     }
 }

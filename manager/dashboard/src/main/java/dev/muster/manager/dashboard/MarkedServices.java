@@ -120,10 +120,7 @@ record MarkedServices(Calls calls) {
                 action.accept(marked, service);
                 names.add(Names.of(service));
             } catch (ControlFailure failure) {
-                refused.add(
-                        ManagerWording.isVersionConflict(failure)
-                                ? "one has changed since you selected it"
-                                : failure.text());
+                refused.add(failure.isVersionConflict() ? "one has changed since you selected it" : failure.text());
             }
         }
         String problems = refused.isEmpty() ? "" : " Refused: " + String.join("; ", refused) + ".";

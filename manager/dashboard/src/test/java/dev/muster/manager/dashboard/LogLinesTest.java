@@ -135,7 +135,12 @@ class LogLinesTest {
         live.add(ServiceLogsResponse.newBuilder()
                 .setWarning("the manager lost its leadership")
                 .build());
+        live.add(ServiceLogsResponse.newBuilder()
+                .setWarning("gone")
+                .setLeaderChanged(true)
+                .build());
         assertThat(ask("q=hit&follow=1"))
+                .contains("{\"interrupted\":\"gone\"}")
                 .containsOnlyOnce("\"apart\":true")
                 .contains(
                         "{\"warning\":\"node elm is down\"}", "{\"interrupted\":\"the manager lost its leadership\"}");

@@ -50,6 +50,7 @@ public final class LeaderLogs {
                 sink.send(ServiceLogsResponse.newBuilder()
                         .setWarning("the logs end here: the leading manager that sends them is gone ("
                                 + e.getStatus().getCode() + ")")
+                        .setLeaderChanged(true)
                         .build());
             }
         } finally {

@@ -65,7 +65,7 @@ public final class LogBroker {
         var subscription = new LogSubscription(newId(), selector, options);
         var refusal = add(subscription);
         if (refusal.isPresent()) {
-            sink.send(ServiceLogsResponse.newBuilder().setWarning(refusal.get()).build());
+            sink.send(refusal.get().build());
             return;
         }
         try (var reading = new LogReading(this, subscription, states, nanoTime, sink)) {
@@ -132,12 +132,14 @@ public final class LogBroker {
     }
 
     /** Returns the reason why the subscription is refused; empty if it was added. */
-    private synchronized Optional<String> add(LogSubscription subscription) {
+    private synchronized Optional<ServiceLogsResponse.Builder> add(LogSubscription subscription) {
+        var refusal = ServiceLogsResponse.newBuilder();
         if (term == null) {
-            return Optional.of("no logs: this manager is not the leader");
+            return Optional.of(refusal.setLeaderChanged(true).setWarning("no logs: this manager is not the leader"));
         }
         if (subscriptions.size() >= MAX_READERS) {
-            return Optional.of("no logs: " + MAX_READERS + " other clients are reading logs; try again later");
+            return Optional.of(
+                    refusal.setWarning("no logs: " + MAX_READERS + " other clients are reading logs; try again later"));
         }
         subscriptions.put(subscription.id(), subscription);
         return Optional.empty();

@@ -132,7 +132,7 @@ final class LogReading implements AutoCloseable {
             }
             forward(MAX_WAITING_BYTES);
             if (options().getFollow()) {
-                warn();
+                warn(false);
             }
             if (!over()) {
                 var event = subscription.poll(POLL.toNanos());
@@ -144,10 +144,11 @@ final class LogReading implements AutoCloseable {
             }
         }
         forward(0);
-        if (subscription.ended()) {
+        boolean leaderChanged = subscription.ended();
+        if (leaderChanged) {
             problems.add("the manager lost its leadership");
         }
-        warn();
+        warn(leaderChanged);
     }
 
     @Override
@@ -314,11 +315,14 @@ final class LogReading implements AutoCloseable {
         problems.add(problem);
     }
 
-    private void warn() throws IOException {
+    private void warn(boolean leaderChanged) throws IOException {
         if (!problems.isEmpty()) {
             var warning = String.join(", ", problems);
             problems.clear();
-            send(ServiceLogsResponse.newBuilder().setWarning(warning).build());
+            send(ServiceLogsResponse.newBuilder()
+                    .setWarning(warning)
+                    .setLeaderChanged(leaderChanged)
+                    .build());
         }
     }
 

@@ -78,6 +78,7 @@ final class LogBrokerFixture {
         final List<LogMessage> lines = new CopyOnWriteArrayList<>();
         final List<String> warnings = new CopyOnWriteArrayList<>();
         final AtomicInteger pulses = new AtomicInteger();
+        volatile boolean leaderChanged;
         volatile boolean gone;
         volatile @Nullable Throwable failure;
         final Thread thread;
@@ -99,6 +100,7 @@ final class LogBrokerFixture {
             }
             lines.addAll(response.getMessagesList());
             if (!response.getWarning().isEmpty()) {
+                leaderChanged = response.getLeaderChanged();
                 warnings.add(response.getWarning());
             }
             if (response.equals(ServiceLogsResponse.getDefaultInstance())) {

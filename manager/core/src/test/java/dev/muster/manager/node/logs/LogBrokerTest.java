@@ -261,6 +261,7 @@ class LogBrokerTest {
         var late = fixture.read(WEB, FOLLOW);
         late.awaitEnd();
         assertThat(late.warnings).containsExactly("no logs: this manager is not the leader");
+        assertThat(List.of(reader, late)).allMatch(each -> each.leaderChanged);
     }
 
     private static PublishRequest.Builder inOrder(int... seconds) {
