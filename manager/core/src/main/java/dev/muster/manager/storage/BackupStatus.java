@@ -174,26 +174,8 @@ public final class BackupStatus {
         withTimes(newest, row);
         if (volume.hasBackupDueAt() && target.isEmpty()) {
             row.addProblems("no backup target");
-        } else if (VolumePolicies.overdue(volume, now)) {
-            row.addProblems("backup overdue since " + StorageOperations.time(volume.getBackupDueAt()));
         }
-        if (volume.hasBackupFailure()) {
-            row.addProblems("backup failed: " + volume.getBackupFailure().getMessage());
-        } else if (volume.hasBackupDueAt()
-                && target.isPresent()
-                && newest.ownBackup().isEmpty()) {
-            row.addNotes("the first backup is due at " + StorageOperations.time(volume.getBackupDueAt()));
-        }
-        if (volume.hasStandbyFailure()) {
-            row.addProblems("standby copy failed: " + volume.getStandbyFailure().getMessage());
-        } else if (VolumePolicies.standbyLate(volume, now)) {
-            row.addProblems("standby copy overdue");
-        } else if (volume.getPolicy().hasStandby()
-                && CopyList.existing(state, volume.getName(), volume.getStandby())
-                        .isEmpty()) {
-            row.addNotes("there is no standby copy yet");
-        }
-        newest.noLongerUpdated().ifPresent(_ -> row.addNotes("the standby copy is no longer updated"));
+        row.mergeFrom(delays(state, newest, now));
         DeletedVolumes.earlierData(state, volume).forEach(row::addNotes);
         if (!newest.backup().equals(newest.ownBackup())) {
             row.addNotes("only its earlier data has a backup. " + DeletedVolumes.restore(newest));
@@ -208,6 +190,32 @@ public final class BackupStatus {
         }
         VolumeAdvice.rejoined(state, volume).flatMap(_ -> advice).ifPresent(row::addNotes);
         return row;
+    }
+
+    /** The part of a volume's problems and notes that says why its newest copies are not newer. */
+    public static CopyStatus delays(ClusterState state, NewestCopy newest, Instant now) {
+        var volume = newest.volume();
+        boolean target = state.cluster().filter(Cluster::hasBackupTarget).isPresent();
+        var row = CopyStatus.newBuilder();
+        if (target && VolumePolicies.overdue(volume, now)) {
+            row.addProblems("backup overdue since " + StorageOperations.time(volume.getBackupDueAt()));
+        }
+        if (volume.hasBackupFailure()) {
+            row.addProblems("backup failed: " + volume.getBackupFailure().getMessage());
+        } else if (volume.hasBackupDueAt() && target && newest.ownBackup().isEmpty()) {
+            row.addNotes("the first backup is due at " + StorageOperations.time(volume.getBackupDueAt()));
+        }
+        if (volume.hasStandbyFailure()) {
+            row.addProblems("standby copy failed: " + volume.getStandbyFailure().getMessage());
+        } else if (VolumePolicies.standbyLate(volume, now)) {
+            row.addProblems("standby copy overdue");
+        } else if (volume.getPolicy().hasStandby()
+                && CopyList.existing(state, volume.getName(), volume.getStandby())
+                        .isEmpty()) {
+            row.addNotes("there is no standby copy yet");
+        }
+        newest.noLongerUpdated().ifPresent(_ -> row.addNotes("the standby copy is no longer updated"));
+        return row.build();
     }
 
     private String node(String id, String lastName) {

@@ -6,7 +6,6 @@ import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
-import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageText;
 import dev.muster.manager.dashboard.view.volume.VolumeCopies;
@@ -24,7 +23,6 @@ import dev.muster.manager.text.Words;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,10 +44,6 @@ public record DataAtRisk(
         String backup,
         boolean needsTarget) {
     private static final int MAX_ROWS = 100;
-
-    /** The losses say these in a few words, and the page's problems give the reasons. */
-    private static final Pattern IN_LOSSES =
-            Pattern.compile("(backup|standby copy) (failed|overdue)|there is no standby|the standby copy is no longer");
 
     /**
      * What one kind of accident would cost.
@@ -118,19 +112,16 @@ public record DataAtRisk(
         String stale = newest.noLongerUpdated()
                 .map(copy -> " That copy is " + model.age(copy.getAt()).span() + " old, and no longer updated.")
                 .orElse("");
+        // The losses say these in a few words, and the page's problems give the reasons.
+        var inLosses = remarks(BackupStatus.delays(state, newest, model.now())).toList();
         return new DataAtRisk(
                 status.getName(),
                 status.getName().matches("[\\w.-]+") ? "/volumes/" + status.getName() : "",
                 status.getNode(),
                 nodeFails.with(volume.hasStandbyFailure(), standbyLate).and(stale),
                 damaged.with(volume.hasBackupFailure(), target && VolumePolicies.overdue(volume, model.now())),
-                Stream.concat(
-                                status.getProblemsList().stream(),
-                                status.getNotesList().stream()
-                                        // The loss names the next backup already.
-                                        .filter(note ->
-                                                !note.contains(StorageOperations.time(volume.getBackupDueAt()))))
-                        .filter(note -> !IN_LOSSES.matcher(note).lookingAt())
+                remarks(status)
+                        .filter(note -> !inLosses.contains(note))
                         .map(note -> Words.sentence(PageText.of(note)))
                         .filter(note -> !damaged.copy().contains(note))
                         .toList(),
@@ -141,6 +132,10 @@ public record DataAtRisk(
                         ? "backup" + volume.getId().replaceFirst("^[^@]*", "")
                         : "",
                 !target);
+    }
+
+    private static Stream<String> remarks(CopyStatus status) {
+        return Stream.concat(status.getProblemsList().stream(), status.getNotesList().stream());
     }
 
     private static Loss sinceBackup(PageModel model, CopyStatus status, NewestCopy newest, boolean target) {
