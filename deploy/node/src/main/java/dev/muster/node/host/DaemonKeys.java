@@ -53,7 +53,7 @@ final class DaemonKeys {
 
     /** Keys that change nothing here, with the reason. */
     private static final Map<String, String> NO_EFFECT = Map.of(
-            "builder", "Muster builds no images",
+            "builder", "it configures BuildKit, which Muster does not have",
             "experimental", "Muster has no experimental mode",
             "features", "Muster has none of Docker's optional features");
 
