@@ -62,7 +62,7 @@ public final class RegistryClient implements AutoCloseable {
      * @param registryAuth an X-Registry-Auth value, or ""; not used if it names another registry than the image's
      */
     public RegistryRepository open(ImageReference ref, String registryAuth, RegistryPurpose purpose) {
-        return new RegistryRepository(ref, sessions(ref, registryAuth, purpose), hosts.directory(), purpose, sleeper);
+        return new RegistryRepository(ref, sessions(ref, registryAuth, purpose), hosts, purpose, sleeper);
     }
 
     /**

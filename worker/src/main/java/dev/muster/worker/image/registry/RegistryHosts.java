@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the endpoints of a registry. Reads containerd's certs.d/HOST/hosts.toml, or the certificates alone as Docker
@@ -111,19 +112,16 @@ public final class RegistryHosts {
         return new TlsSettings(own.authorities(), own.clientKeys(), unverified);
     }
 
-    /** "HOST:PORT" may also be written "HOST_PORT_", as containerd allows. */
     private Optional<Path> configured(String registry) {
-        List<String> names = new ArrayList<>();
-        int colon = registry.lastIndexOf(':');
-        if (colon > 0) {
-            names.add(registry.substring(0, colon) + "_" + registry.substring(colon + 1) + "_");
-        }
-        names.add(registry);
-        names.add(DEFAULT);
-        return names.stream()
-                .map(directory()::resolve)
+        return Stream.of(ownFolder(registry), directory().resolve(DEFAULT))
                 .filter(Files::isDirectory)
                 .findFirst();
+    }
+
+    /** It need not exist. "HOST:PORT" may also be written "HOST_PORT_", which comes first, as in containerd. */
+    Path ownFolder(String registry) {
+        Path withoutColon = directory().resolve(registry.replaceFirst(":([^:]*)$", "_$1_"));
+        return Files.isDirectory(withoutColon) ? withoutColon : directory().resolve(registry);
     }
 
     private static RegistryEndpoint standard(String scheme, String registry, TlsSettings tls) {

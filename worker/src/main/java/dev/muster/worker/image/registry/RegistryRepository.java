@@ -22,7 +22,6 @@ import java.net.UnknownHostException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,21 +48,21 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
 
     private final ImageReference ref;
     private final List<RegistrySession> sessions;
-    private final Path configuration;
+    private final RegistryHosts hosts;
     private final RegistryPurpose purpose;
     private final RegistryClient.Sleeper sleeper;
 
     RegistryRepository(
             ImageReference ref,
             List<RegistrySession> sessions,
-            Path configuration,
+            RegistryHosts hosts,
             RegistryPurpose purpose,
             RegistryClient.Sleeper sleeper) {
         this.purpose = purpose;
         this.sleeper = sleeper;
         this.ref = ref;
         this.sessions = sessions;
-        this.configuration = configuration;
+        this.hosts = hosts;
     }
 
     /** A blob from {@code offset} on, which is 0 if the registry does not support range requests. */
@@ -262,7 +261,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
         if (failures.isEmpty()) {
             throw new ImageFailure(
                     Kind.CONFIGURATION,
-                    ref.familiar() + ": no host configured in " + configuration + " for registry " + ref.registry()
+                    ref.familiar() + ": no host configured in " + hosts.directory() + " for registry " + ref.registry()
                             + " has the capability " + LetterCase.lower(capability.name()));
         }
         // The registry's own failure is reported, with the mirrors' failures attached.
@@ -303,7 +302,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
         String reason;
         String remedy = "check that the registry is running and that this node can reach it";
         if (e instanceof SSLException) {
-            var problem = RegistryTls.explain(e, session.endpoint().host(), configuration.resolve(ref.registry()));
+            var problem = RegistryTls.explain(e, session.endpoint().host(), hosts.ownFolder(ref.registry()));
             reason = "no trusted TLS connection: " + problem.reason();
             remedy = problem.remedy();
         } else if (e instanceof HttpTimeoutException) {

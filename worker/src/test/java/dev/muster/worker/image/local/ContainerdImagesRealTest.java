@@ -173,7 +173,8 @@ class ContainerdImagesRealTest {
                 .isInstanceOfSatisfying(
                         ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND))
                 .hasMessageContaining("team/denied:2");
-        Path strict = Files.createDirectories(temporary.resolve("strict").resolve(registry.host()));
+        Path strict = Files.createDirectories(
+                temporary.resolve("strict").resolve(registry.host().replace(':', '_') + "_"));
         Files.writeString(strict.resolve("hosts.toml"), "server = \"https://" + registry.host() + "\"");
         try (RegistryClient untrusting = new RegistryClient(new RegistryHosts(strict.getParent()), System::nanoTime)) {
             assertThatThrownBy(() -> new DigestResolver(untrusting).resolve(ref, registry.auth()))
@@ -196,6 +197,24 @@ class ContainerdImagesRealTest {
             Files.writeString(file, "skip_verify = true");
 
             assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
+                    .isInstanceOfSatisfying(
+                            ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND));
+        }
+    }
+
+    @Test
+    void aRegistryWithoutTlsIsAcceptedOnlyAsTheMessageAdvises() throws Exception {
+        try (TestRegistry plain = TestRegistry.startPlain(temporary.resolve("without-tls"));
+                RegistryClient client = new RegistryClient(new RegistryHosts(temporary), System::nanoTime)) {
+            ImageReference missing = ImageReference.parse(plain.host() + "/team/none:1");
+            Path file = Files.createDirectory(temporary.resolve(plain.host())).resolve("hosts.toml");
+            String line = "server = \"http://" + plain.host() + "\"";
+            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, plain.auth()))
+                    .hasMessageEndingWith("if it uses plain HTTP, set " + line + " in " + file);
+
+            Files.writeString(file, line);
+
+            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, plain.auth()))
                     .isInstanceOfSatisfying(
                             ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND));
         }
