@@ -9,7 +9,8 @@
 #       --from     the package of an earlier version to upgrade from; default: the same package with a lower version
 #       --jars     put the jars of this tree's last build into the package of --package, which is quicker than building one
 #       --migration  only the second machine
-# Takes about 45 minutes without KVM, and far more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
+# Uses KVM only on a physical host. Takes about 45 minutes without it, and far more if the host is busy.
+# The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
 # With MUSTER_KEEP_CLUSTER=1 the machine keeps running until Ctrl-C, for inspection, also when something has failed.
 
 # shellcheck disable=SC2034 # the sourced scripts use some of these variables

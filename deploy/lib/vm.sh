@@ -34,12 +34,9 @@ vm_reboot() {
     ssh "${ssh_options[@]}" -O exit root@127.0.0.1 2>/dev/null || true
 }
 
-# Inside another virtual machine, KVM can be there and still fail. qemu then stops the machine, but does not end.
-kvm_has_failed() { grep -q '^KVM' "$work/qemu"; }
-
 boots() {
     kill -0 "$machine" || die "qemu has ended: $(tail -5 "$work/qemu")"
-    kvm_has_failed || boot_id
+    boot_id
 }
 
 # vm_start DIRECTORY: its files are in the machine's /mnt, on a second disk: ssh is slow there.
@@ -48,14 +45,11 @@ vm_start() {
     if [ "$architecture" = arm64 ]; then
         # The processor of most Arm servers for rent. It lacks pointer authentication and SVE, which are very slow to emulate.
         boot ttyAMA0 qemu-system-aarch64 -machine virt,gic-version=3 -cpu neoverse-n1
+    elif grep -qw hypervisor /proc/cpuinfo; then
+        # Inside another virtual machine, KVM can be there and still fail.
+        boot ttyS0 qemu-system-x86_64 -cpu max
     else
         boot ttyS0 qemu-system-x86_64 -cpu max -accel kvm
-    fi
-    if kvm_has_failed; then
-        step "machine: KVM does not work on this host, so the processor is emulated"
-        kill "$machine"
-        wait "$machine" || true
-        boot ttyS0 qemu-system-x86_64 -cpu max
     fi
     vm mount -o ro /dev/vdb /mnt
 }
