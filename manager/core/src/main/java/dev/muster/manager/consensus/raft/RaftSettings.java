@@ -143,6 +143,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, PENDING_ENTRIES / MAX_MESSAGES_IN_FLIGHT);
         // With this on, a follower drops a request that begins at the same index as one that it is still writing, and
         // acknowledges all entries of it: also those that the first request did not have.
+        // It can be on when AcknowledgementsTest passes with it.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
         // Ratis needs room for one record, its length and its checksum. The buffer is outside the heap, and all of it
@@ -163,6 +164,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // Ratis would sync many records together, and a power cut may leave a later one whole and an earlier one not:
         // that looks like a log that was damaged, and the member would not start.
+        // This can go when Ratis ignores damage after the last sync.
         RaftServerConfigKeys.Log.setForceSyncNum(properties, 1);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
