@@ -47,8 +47,8 @@ import java.util.function.Function;
  * @param endpoints by NETWORK/TASK
  * @param services by NETWORK/SERVICE
  * @param logins X-Registry-Auth values by registry; like secrets, they are not in the journal
- * @param works by id; they hold passwords, and are not in the journal either
- * @param csiWorks likewise
+ * @param storageWork by id; it holds passwords, and is not in the journal either
+ * @param csiWork likewise
  * @param proxy at most one, with an empty key
  * @param virtualHosts by name; they hold keys, and are not in the journal
  * @param sharedImages the manifest or index of each, by digest
@@ -64,8 +64,8 @@ record AssignmentSet(
         Map<String, NetworkEndpoint> endpoints,
         Map<String, NetworkService> services,
         Map<String, String> logins,
-        Map<String, StorageWork> works,
-        Map<String, CsiWork> csiWorks,
+        Map<String, StorageWork> storageWork,
+        Map<String, CsiWork> csiWork,
         Map<String, ProxySettings> proxy,
         Map<String, VirtualHost> virtualHosts,
         Map<String, Blob> sharedImages,
@@ -234,8 +234,8 @@ record AssignmentSet(
         private final Part<NetworkEndpoint> endpoints = new Part<>(endpoints());
         private final Part<NetworkService> services = new Part<>(services());
         private final Part<String> logins = new Part<>(logins());
-        private final Part<StorageWork> works = new Part<>(works());
-        private final Part<CsiWork> csiWorks = new Part<>(csiWorks());
+        private final Part<StorageWork> storageWork = new Part<>(storageWork());
+        private final Part<CsiWork> csiWork = new Part<>(csiWork());
         private final Part<ProxySettings> proxy = new Part<>(proxy());
         private final Part<VirtualHost> virtualHosts = new Part<>(virtualHosts());
         private final Part<Blob> sharedImages = new Part<>(sharedImages());
@@ -271,8 +271,8 @@ record AssignmentSet(
                     var service = item.getService();
                     services.put(service.getNetworkId() + "/" + service.getServiceId(), service);
                 }
-                case STORAGE_WORK -> works.put(item.getStorageWork().getId(), item.getStorageWork());
-                case CSI_WORK -> csiWorks.put(item.getCsiWork().getId(), item.getCsiWork());
+                case STORAGE_WORK -> storageWork.put(item.getStorageWork().getId(), item.getStorageWork());
+                case CSI_WORK -> csiWork.put(item.getCsiWork().getId(), item.getCsiWork());
                 case SHARED_IMAGE -> sharedImages.put(item.getSharedImage().getDigest(), item.getSharedImage());
                 case PROXY -> proxy.put("", item.getProxy());
                 case VIRTUAL_HOST -> virtualHosts.put(item.getVirtualHost().getName(), item.getVirtualHost());
@@ -293,8 +293,8 @@ record AssignmentSet(
                 case NETWORK_PEER -> peers;
                 case NETWORK_ENDPOINT -> endpoints;
                 case NETWORK_SERVICE -> services;
-                case STORAGE_WORK -> works;
-                case CSI_WORK -> csiWorks;
+                case STORAGE_WORK -> storageWork;
+                case CSI_WORK -> csiWork;
                 case SHARED_IMAGE -> sharedImages;
                 case PROXY -> proxy;
                 case VIRTUAL_HOST -> virtualHosts;
@@ -314,8 +314,8 @@ record AssignmentSet(
                     endpoints.finish(),
                     services.finish(),
                     logins.finish(),
-                    works.finish(),
-                    csiWorks.finish(),
+                    storageWork.finish(),
+                    csiWork.finish(),
                     proxy.finish(),
                     virtualHosts.finish(),
                     sharedImages.finish(),

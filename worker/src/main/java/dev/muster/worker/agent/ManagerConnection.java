@@ -309,8 +309,8 @@ final class ManagerConnection {
         };
         parts.leases().assign(next.get().leases(), generation);
         parts.applier().offer(new AssignmentApplier.Target(next.get(), generation, inForce, complete));
-        parts.storage().assign(next.get().works());
-        parts.node().csi().assign(next.get().csiWorks());
+        parts.storage().assign(next.get().storageWork());
+        parts.node().csi().assign(next.get().csiWork());
         if (complete) {
             parts.resend().accept(next.get());
         }

@@ -43,7 +43,7 @@ public final class CsiNode implements AutoCloseable {
     private final StateLock lock = new StateLock();
 
     // Guarded by the lock.
-    private Map<String, CsiWork> works = Map.of();
+    private Map<String, CsiWork> workById = Map.of();
     private final Map<String, CsiReport> reports = new HashMap<>();
     private final Set<String> busy = new HashSet<>();
     private boolean known;
@@ -78,15 +78,15 @@ public final class CsiNode implements AutoCloseable {
         }
     }
 
-    /** Sets all works of this node, by id. Returns at once. */
+    /** Sets all work of this node, by id. Returns at once. */
     public void assign(Map<String, CsiWork> next) {
         lock.update(() -> {
             for (var work : next.values()) {
-                if (work.getType() != CsiWork.Type.USE && !works.containsKey(work.getId())) {
+                if (work.getType() != CsiWork.Type.USE && !workById.containsKey(work.getId())) {
                     Thread.ofVirtual().name("csi-work").start(() -> execute(work));
                 }
             }
-            works = next;
+            workById = next;
             reports.keySet().retainAll(next.keySet());
             known = true;
         });
@@ -102,7 +102,7 @@ public final class CsiNode implements AutoCloseable {
             }
             try (var _ = claim(
                     here ? name(work) : name(work) + "/" + work.getAttachment().getCsiNodeId())) {
-                if (!lock.read(() -> works.containsKey(work.getId()))) {
+                if (!lock.read(() -> workById.containsKey(work.getId()))) {
                     return;
                 }
                 if (here) {
@@ -167,7 +167,7 @@ public final class CsiNode implements AutoCloseable {
     }
 
     private Optional<CsiWork> assigned(String name) {
-        return works.values().stream()
+        return workById.values().stream()
                 .filter(work -> work.getType() == CsiWork.Type.USE && name(work).equals(name))
                 .findFirst();
     }
@@ -207,7 +207,7 @@ public final class CsiNode implements AutoCloseable {
     /** Whether it was detached by force, or forgotten. */
     private boolean isAbandoned(CsiWork mounted) {
         return known
-                && works.values().stream()
+                && workById.values().stream()
                         .map(CsiWork::getAttachment)
                         .noneMatch(one ->
                                 one.getId().equals(mounted.getAttachment().getId())

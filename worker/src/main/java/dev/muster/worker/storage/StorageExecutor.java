@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each assigned work once, on a thread of its own, and keeps its report for as long as it is assigned. Works that
- * need the same directory run one after the other. Nothing is stored, because works hold passwords: a new process waits
+ * Runs each assigned work once, on a thread of its own, and keeps its report for as long as it is assigned. Runs that
+ * need the same directory run one after the other. Nothing is stored, because work holds passwords: a new process waits
  * for the managers. Thread-safe.
  */
 public final class StorageExecutor implements AutoCloseable {
@@ -71,19 +71,19 @@ public final class StorageExecutor implements AutoCloseable {
         lock.update(() -> failed = listener);
     }
 
-    /** Sets all works of this node, by id. Returns at once. */
-    public void assign(Map<String, StorageWork> works) {
+    /** Sets all work of this node, by id. Returns at once. */
+    public void assign(Map<String, StorageWork> next) {
         try (var _ = lock.hold()) {
             if (closed) {
                 return;
             }
             known = true;
             for (var id : Set.copyOf(assigned.keySet())) {
-                if (!works.containsKey(id)) {
+                if (!next.containsKey(id)) {
                     Objects.requireNonNull(assigned.remove(id)).thread.interrupt();
                 }
             }
-            for (var work : works.values()) {
+            for (var work : next.values()) {
                 if (!assigned.containsKey(work.getId())) {
                     var run = new Run(work);
                     assigned.put(work.getId(), run);
@@ -94,7 +94,7 @@ public final class StorageExecutor implements AutoCloseable {
         }
     }
 
-    /** Abandons all works. They are unknown until the next {@link #assign}. */
+    /** Abandons all work. It is unknown until the next {@link #assign}. */
     public void forget() {
         try (var _ = lock.hold()) {
             assign(Map.of());
@@ -132,7 +132,7 @@ public final class StorageExecutor implements AutoCloseable {
         }
     }
 
-    /** Waits until no work uses the directories, and keeps works from them. */
+    /** Waits until no work uses the directories, and keeps new work from them. */
     StateLock.Held claim(Set<Path> directories) throws InterruptedException {
         try (var _ = lock.hold()) {
             lock.await(() -> Collections.disjoint(claimed, directories));
@@ -148,8 +148,8 @@ public final class StorageExecutor implements AutoCloseable {
                 : Optional.empty());
     }
 
-    /** The works that are assigned or still ending; empty until managers have sent them. */
-    Optional<List<StorageWork>> works() {
+    /** The work that is assigned or still ending; empty until managers have sent it. */
+    Optional<List<StorageWork>> currentWork() {
         return lock.read(() -> known
                 ? Optional.of(Stream.concat(assigned.values().stream(), alive.stream())
                         .map(run -> run.work)
@@ -157,7 +157,7 @@ public final class StorageExecutor implements AutoCloseable {
                 : Optional.empty());
     }
 
-    /** Takes the reports of works. */
+    /** Takes the reports of finished work. */
     @FunctionalInterface
     public interface Managers {
         void accept(StorageReport report) throws InterruptedException;
@@ -183,7 +183,7 @@ public final class StorageExecutor implements AutoCloseable {
         }
     }
 
-    /** Abandons all works, and waits for their end. */
+    /** Abandons all work, and waits for its end. */
     @Override
     public void close() {
         try (var _ = lock.hold()) {

@@ -129,9 +129,9 @@ final class Sweeper {
         idle.keySet().retainAll(present);
         for (var directory : present) {
             var id = directory.getFileName().toString();
-            boolean needed = executor.works()
-                    .map(works -> works.stream()
-                            .anyMatch(work -> work.getOperationId().equals(id)))
+            boolean needed = executor.currentWork()
+                    .map(all ->
+                            all.stream().anyMatch(work -> work.getOperationId().equals(id)))
                     .orElse(true);
             if (needed) {
                 idle.remove(directory);

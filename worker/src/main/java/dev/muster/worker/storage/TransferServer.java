@@ -60,7 +60,7 @@ public final class TransferServer implements LayerCache.Port {
     // Guarded by this.
     private @Nullable Server server;
     private Optional<BindableService> layers = Optional.empty();
-    private int works;
+    private int openWork;
     private boolean yielded;
 
     TransferServer(BindableService service) {
@@ -124,25 +124,25 @@ public final class TransferServer implements LayerCache.Port {
     /** Makes the service reachable until the result is closed. */
     @Override
     public synchronized StateLock.Held open() {
-        works++;
+        openWork++;
         try {
             update();
         } catch (RuntimeException e) {
-            works--;
+            openWork--;
             throw e;
         }
         return this::release;
     }
 
     private synchronized void release() {
-        if (--works == 0) {
+        if (--openWork == 0) {
             update();
         }
     }
 
     private void update() {
         var now = server;
-        if (works > 0 && !yielded) {
+        if (openWork > 0 && !yielded) {
             server = now == null ? listen(settings()) : now;
         } else if (now != null) {
             server = null;

@@ -28,7 +28,8 @@ class AssignedKeysTest {
 
         var set = AssignmentSet.EMPTY.apply(List.of(message.build()));
 
-        assertThat(List.of(set.virtualHosts(), set.csiWorks(), set.works())).allMatch(part -> part.size() == 1);
+        assertThat(List.of(set.virtualHosts(), set.csiWork(), set.storageWork()))
+                .allMatch(part -> part.size() == 1);
         assertThat(set.taskPart() + " " + set.networkPart()).doesNotContain("hidden");
     }
 }

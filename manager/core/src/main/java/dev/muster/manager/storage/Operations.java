@@ -216,14 +216,14 @@ public final class Operations {
                                             .setRepository(repository.getAddress())
                                             .build()
                                     : backup);
-                    var there = Stream.concat(listed, volume.getElsewhereList().stream())
+                    var there = Stream.concat(listed, volume.getAtEarlierTargetsList().stream())
                             .collect(Collectors.partitioningBy(
                                     backup -> backup.getRepository().equals(repository.getAddress())));
                     return Stream.of(volume.toBuilder()
                                     .clearBackups()
                                     .addAllBackups(there.getOrDefault(true, List.of()))
-                                    .clearElsewhere()
-                                    .addAllElsewhere(there.getOrDefault(false, List.of()).stream()
+                                    .clearAtEarlierTargets()
+                                    .addAllAtEarlierTargets(there.getOrDefault(false, List.of()).stream()
                                             .limit(OperationResult.MAX_BACKUPS)
                                             .toList())
                                     .build())

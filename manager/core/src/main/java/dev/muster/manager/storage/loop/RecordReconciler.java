@@ -133,7 +133,7 @@ final class RecordReconciler implements ControlLoop {
                 || volume.hasPolicy()
                 || volume.hasStandby()
                 || volume.hasOldCopy()
-                || volume.getBackupsCount() + volume.getElsewhereCount() > 0) {
+                || volume.getBackupsCount() + volume.getAtEarlierTargetsCount() > 0) {
             records.put(volume.build());
         } else {
             records.delete(volume.getId());
