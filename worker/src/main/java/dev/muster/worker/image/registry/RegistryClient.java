@@ -75,10 +75,9 @@ public final class RegistryClient implements AutoCloseable {
     public void login(String registry, String registryAuth) throws InterruptedException {
         String host = registry.isEmpty() ? "docker.io" : RegistryNames.normal(registry);
         // Any repository name works, because the repository is not requested.
-        new RegistryLogin(
-                        host,
-                        sessions(ImageService.reference(host + "/library/login"), registryAuth, RegistryPurpose.LOGIN))
-                .check();
+        var ref = ImageService.reference(host + "/library/login");
+        var sessions = sessions(ref, registryAuth, RegistryPurpose.LOGIN);
+        new RegistryLogin(host, sessions, hosts.ownFolder(ref.registry())).check();
     }
 
     private List<RegistrySession> sessions(ImageReference ref, String registryAuth, RegistryPurpose purpose) {

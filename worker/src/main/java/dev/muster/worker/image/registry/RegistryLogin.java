@@ -5,17 +5,24 @@ import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLException;
 
 /** Checks credentials at a registry. Mirrors are not asked. */
 final class RegistryLogin {
     private final String registry;
     private final List<RegistrySession> sessions;
+    private final Path folder;
 
-    /** @param sessions one for each possible address of the registry, with the credentials */
-    RegistryLogin(String registry, List<RegistrySession> sessions) {
+    /**
+     * @param sessions one for each possible address of the registry, with the credentials
+     * @param folder the registry's folder in certs.d
+     */
+    RegistryLogin(String registry, List<RegistrySession> sessions, Path folder) {
         this.registry = registry;
         this.sessions = sessions;
+        this.folder = folder;
     }
 
     /** @throws ImageFailure if the registry rejects the credentials or does not answer */
@@ -40,6 +47,9 @@ final class RegistryLogin {
                                     + (e.status() == 401 ? ": wrong username or password" : ""));
                 }
                 problem = String.valueOf(e.getMessage());
+            } catch (SSLException e) {
+                var tls = RegistryTls.explain(e, session.endpoint().host(), folder);
+                problem = tls.reason() + "; " + tls.remedy();
             } catch (IOException e) {
                 problem = String.valueOf(e.getMessage());
             }

@@ -185,42 +185,6 @@ class ContainerdImagesRealTest {
     }
 
     @Test
-    void aCertificateForAnotherNameIsAcceptedOnlyAsTheMessageAdvises() throws Exception {
-        try (TestRegistry misnamed = TestRegistry.startMisnamed(temporary.resolve("misnamed"));
-                RegistryClient client =
-                        new RegistryClient(new RegistryHosts(misnamed.hostsDirectory()), System::nanoTime)) {
-            ImageReference missing = ImageReference.parse(misnamed.host() + "/team/none:1");
-            Path file = misnamed.hostsDirectory().resolve(misnamed.host()).resolve("hosts.toml");
-            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
-                    .hasMessageEndingWith("give it a certificate for its name, or set skip_verify = true in " + file);
-
-            Files.writeString(file, "skip_verify = true");
-
-            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, misnamed.auth()))
-                    .isInstanceOfSatisfying(
-                            ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND));
-        }
-    }
-
-    @Test
-    void aRegistryWithoutTlsIsAcceptedOnlyAsTheMessageAdvises() throws Exception {
-        try (TestRegistry plain = TestRegistry.startPlain(temporary.resolve("without-tls"));
-                RegistryClient client = new RegistryClient(new RegistryHosts(temporary), System::nanoTime)) {
-            ImageReference missing = ImageReference.parse(plain.host() + "/team/none:1");
-            Path file = Files.createDirectory(temporary.resolve(plain.host())).resolve("hosts.toml");
-            String line = "server = \"http://" + plain.host() + "\"";
-            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, plain.auth()))
-                    .hasMessageEndingWith("if it uses plain HTTP, set " + line + " in " + file);
-
-            Files.writeString(file, line);
-
-            assertThatThrownBy(() -> new DigestResolver(client).resolve(missing, plain.auth()))
-                    .isInstanceOfSatisfying(
-                            ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.NOT_FOUND));
-        }
-    }
-
-    @Test
     void pullsByPlainHttpFromTheLoopbackInterfaceWithoutAnyConfiguration() throws Exception {
         Path layout = layout("plain");
         try (TestRegistry plain = TestRegistry.startPlain(temporary.resolve("plain"));

@@ -115,8 +115,8 @@ public final class RegistryLogins {
                 case REFUSED -> ControlFailure.invalid(error + ". Nothing was stored");
                 case HELPER -> ControlFailure.precondition(error + ". Nothing was stored");
                 case UNREACHABLE ->
-                    ControlFailure.precondition("this manager cannot reach the registry, so nothing was stored: "
-                            + error + ". If only other nodes reach it, store the login without a check (--no-check)");
+                    ControlFailure.precondition(error + ". Nothing was stored. If only other nodes than this manager"
+                            + " can connect to the registry, store the login without a check (--no-check)");
             };
         });
         var login = result.login().toBuilder();

@@ -74,7 +74,7 @@ class RegistryLoginsTest {
         assertThatThrownBy(() -> cluster.login(password("r.example", "mistyped-1")))
                 .hasMessage("refused: *** is wrong. Nothing was stored");
         assertThatThrownBy(() -> cluster.login(password("far.example", "right")))
-                .hasMessageContainingAll("cannot reach", "no route to far.example", "--no-check");
+                .hasMessageContainingAll("no route to far.example. Nothing was stored", "--no-check");
         assertThatThrownBy(() -> cluster.login(password("r.example", ""))).hasMessageContaining("needs a user name");
         registries.helperGives = "";
         assertThatThrownBy(() -> cluster.login(helper())).hasMessageContaining("the helper failed");
