@@ -84,13 +84,14 @@ public final class StorageOperations {
         if (!operation.getWaitsFor().isEmpty()) {
             return "waiting for the " + operation.getWaitsFor();
         }
+        var volumes = String.join(", ", names(operation));
         return switch (operation.getStep()) {
             case WAITING -> "waiting";
             case PREPARING -> "checking that the tasks can start there";
             case COPYING -> switches(operation) ? "copying" : "running";
-            case STOPPING -> "stopping any tasks that use " + String.join(", ", names(operation));
-            case SWITCHING -> "switching to the copy";
-            case STARTING -> "starting the tasks";
+            case STOPPING -> "stopping any tasks that use " + volumes;
+            case SWITCHING -> "switching " + volumes + " to the copy";
+            case STARTING -> "starting any tasks that use " + volumes;
             case DONE ->
                 "done"
                         + (operation.hasDataAt()
