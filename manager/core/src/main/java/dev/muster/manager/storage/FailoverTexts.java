@@ -5,6 +5,8 @@ import dev.muster.api.Failover;
 import dev.muster.api.OldVolumes;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
@@ -79,6 +81,22 @@ public final class FailoverTexts {
                                 .containsAside(old.getAside()))
                 ? host + " keeps the old data in " + place + " until a week after its return." + look
                 : host + " no longer has the old data.";
+    }
+
+    /** A line for each volume with a backup that is later than the copy which the failover has taken. */
+    public static String laterBackups(ClusterState state, Failover failover) {
+        var text = new StringBuilder();
+        for (var name : failover.getVolumesList()) {
+            state.volumes().getOrDefault(name, Volume.getDefaultInstance()).getBackupsList().stream()
+                    .map(VolumeBackup::getAt)
+                    .filter(at -> at.getSeconds() > failover.getLostSince().getSeconds()
+                            && at.getSeconds() < failover.getAt().getSeconds())
+                    .reduce((_, later) -> later)
+                    .map(StorageOperations::time)
+                    .ifPresent(time -> text.append("A backup has the writes until " + time + ": `muster volume restore "
+                            + name + " --at " + time + " --as " + name + "_old` puts them in another volume.\n"));
+        }
+        return text.toString();
     }
 
     private static boolean isAbsent(ClusterState state, Failover failover) {

@@ -36,6 +36,24 @@ class FailoverTextsTest {
     }
 
     @Test
+    void namesTheLastBackupThatHasLostWrites() {
+        var failover = failOver(FailoverCluster.local("db"));
+        assertThat(FailoverTexts.laterBackups(lab.state(), failover)).isEmpty();
+        var volume = lab.state().volumes().get("db_data").toBuilder();
+        long since = failover.getLostSince().getSeconds();
+        for (long at :
+                new long[] {since - 1, since + 1, since + 2, failover.getAt().getSeconds() + 1}) {
+            volume.addBackupsBuilder().getAtBuilder().setSeconds(at);
+        }
+        lab.simulation.replace(volume.build());
+
+        assertThat(FailoverTexts.laterBackups(lab.state(), failover))
+                .containsOnlyOnce("A backup")
+                .contains("restore db_data --at "
+                        + StorageOperations.time(volume.getBackups(2).getAt()) + " --as db_data_old`");
+    }
+
+    @Test
     void followsTheOldDataFromTheFailoverToItsEnd() {
         var spec = Specs.image(FailoverCluster.local("db"), "pg");
         spec.getTaskBuilder()

@@ -94,8 +94,8 @@ public record PastFailover(ClusterState state, Service service, Failover failove
                 + failover.getAt().getSeconds();
         return Problems.of(Topic.FAILED_OVER, id, Mark.WARN, failover.getAt(), Names.of(service), text())
                 .setWhy(loss())
-                .setFix((FailoverTexts.oldData(state, failover) + "\nTo end this warning: muster status --dismiss "
-                                + Names.of(service))
+                .setFix((FailoverTexts.laterBackups(state, failover) + FailoverTexts.oldData(state, failover)
+                                + "\nTo end this warning: muster status --dismiss " + Names.of(service))
                         .strip())
                 .build();
     }
