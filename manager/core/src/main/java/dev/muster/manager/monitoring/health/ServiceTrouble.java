@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  * @param cause the error behind the reason; {@link Cause#NONE} if there is none
  */
 record ServiceTrouble(Instant since, String headline, String reason, Cause cause) {
-    private static final String GIVEN_UP = "Its restart policy allows no more attempts";
+    private static final String GIVEN_UP =
+            "Its restart policy allows no more attempts until the next deploy or forced update";
     private static final String NO_NEW_TASKS = "cannot start new tasks";
     private static final String ATTENTION = "needs attention";
 

@@ -93,7 +93,7 @@ class ProblemsTest {
         cluster.create(Specs.image(Specs.service("other"), "crash"));
         cluster.run(MINUTE.multipliedBy(3));
 
-        assertThat(problem("web").reason()).endsWith(". Its restart policy allows no more attempts.");
+        assertThat(problem("web").reason()).contains(". Its restart policy allows no more attempts until the next");
         assertThat(problem("web").fixes()).extracting(Fix::label).startsWith("Restart…");
         assertThat(problem("other").reason()).doesNotContain("attempts");
         assertThat(problem("other").fixes()).extracting(Fix::label).doesNotContain("Restart…");
