@@ -11,6 +11,7 @@ import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
+import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -94,7 +95,10 @@ public final class FailoverTexts {
                     .reduce((_, later) -> later)
                     .map(StorageOperations::time)
                     .ifPresent(time -> text.append("A backup has the writes until " + time + ": `muster volume restore "
-                            + name + " --at " + time + " --as " + name + "_old` puts them in another volume.\n"));
+                            + name + " --at " + time + " --as " + name + "_old` puts them in another volume."
+                            + " It may be pruned after "
+                            + Retention.heldUntil(failover).truncatedTo(ChronoUnit.SECONDS)
+                            + ", or earlier if you remove the service.\n"));
         }
         return text.toString();
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.Failover;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedMode;
@@ -61,6 +62,32 @@ class BackupsTest {
         assertThat(kinds).hasSize(26).containsOnlyOnce(StorageWork.KindCase.PRUNE);
         assertThat(cluster.volume("wal").getBackupsCount()).isEqualTo(25);
         assertThat(cluster.state().operations()).isEmpty();
+    }
+
+    @Test
+    void noBackupOfAVolumeIsPrunedForAWeekAfterItsFailover() {
+        var home = database();
+        var failover = Failover.newBuilder()
+                .setAt(Timestamps.of(cluster.simulation.now()))
+                .addVolumes("data");
+        var service = cluster.state().service(cluster.task("db").getServiceId()).orElseThrow();
+        cluster.simulation.replace(
+                FailoverStep.with(service, failover.setDismissed(true).build()));
+        var pruned = new ArrayList<String>();
+        for (int day = 1; day <= 7; day++) {
+            cluster.run(Duration.ofHours(25));
+            while (!cluster.work(home).isEmpty()) {
+                var work = cluster.work(home).getFirst();
+                for (var volume : work.getVolumesList()) {
+                    if (work.hasPrune() && volume.getKeepCount() > 0) {
+                        pruned.add(volume.getName() + day);
+                    }
+                }
+                cluster.finish(home, work, "");
+                cluster.simulation.settle();
+            }
+        }
+        assertThat(pruned).containsExactlyInAnyOrder("wal1", "wal2", "wal3", "wal4", "wal5", "wal6", "wal7", "data7");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.Specs;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class FailoverTextsTest {
@@ -50,7 +51,9 @@ class FailoverTextsTest {
         assertThat(FailoverTexts.laterBackups(lab.state(), failover))
                 .containsOnlyOnce("A backup")
                 .contains("restore db_data --at "
-                        + StorageOperations.time(volume.getBackups(2).getAt()) + " --as db_data_old`");
+                        + StorageOperations.time(volume.getBackups(2).getAt()) + " --as db_data_old`")
+                .contains(
+                        "pruned after " + Instant.ofEpochSecond(failover.getAt().getSeconds() + 7 * 86_400));
     }
 
     @Test

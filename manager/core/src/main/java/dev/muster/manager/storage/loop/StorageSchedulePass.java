@@ -374,24 +374,11 @@ final class StorageSchedulePass {
                 .max(Comparator.comparing(volume ->
                         Timestamps.instant(volume.getBackupsList().getLast().getAt())))
                 .ifPresent(newest -> begin(
-                        Operations.of(
-                                        StorageOperation.Type.PRUNE,
-                                        saved.stream().map(this::forPruning).toList(),
-                                        random,
-                                        now)
+                        Operations.of(StorageOperation.Type.PRUNE, Retention.forPruning(state, saved, now), random, now)
                                 .setTo(newest.getHome())
                                 .setCheck(!Timestamps.instant(target.getCheckedAt())
                                         .plus(CHECK_PAUSE)
                                         .isAfter(now)),
                         List.of()));
-    }
-
-    /** For a day after a restore or a promotion all backups stay: they may have writes that later ones lack. */
-    private Volume forPruning(Volume volume) {
-        boolean recent = volume.getGeneration() > 1
-                && Timestamps.instant(volume.getHomedAt()).plus(PRUNE_PAUSE).isAfter(now);
-        return recent || Retention.isHeld(state, volume.getName(), now)
-                ? volume.toBuilder().clearPolicy().build()
-                : volume;
     }
 }
