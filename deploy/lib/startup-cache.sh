@@ -1,7 +1,7 @@
 #!/bin/bash
 # Makes the cache that lets the muster command start in half of the time: `startup-cache.sh [MUSTER]`, with the path of a bin/muster.
-# It has the classes that startup-classes.sh lists, parsed and checked. The same jars and the same Java runtime give the same
-# bytes. Run it after each build; without it the command works too.
+# It has the classes that startup-classes.sh lists, parsed and checked. The same jars at the same path, with the same Java runtime,
+# give the same bytes. Run it after each build; without it the command works too.
 set -euo pipefail
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 # shellcheck source=say.sh
