@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * How many backups a policy keeps, by period. A shorter retention of which nobody was told deletes nothing until its
- * warning is dismissed, or is old. Nothing is deleted after a failover either: a backup may be the only copy of the lost
- * writes. Pure.
+ * warning is dismissed, or is old. Nothing is deleted for a week after a failover either: a backup may be the only copy
+ * of the lost writes. Pure.
  */
 public final class Retention {
     /** Without a limit, a warning that nobody reads would fill the backup target. */
