@@ -56,6 +56,14 @@ interface GuardContract {
         return GuardedCgroup.of(containersCgroup(), id);
     }
 
+    /** Under cgroup v1, a freeze during the execve of runc's first process never completes, and runc waits for it. */
+    private GuardedCgroup sleeping(String id, String script) {
+        var parent = created(id, script);
+        var arguments = Path.of("/proc/" + runtime().start(id), "cmdline");
+        await("the script", () -> KernelFiles.text(arguments).contains("sleep"));
+        return parent;
+    }
+
     private void delete(GuardedCgroup parent) throws IOException {
         runtime().delete(parent.containerId());
         parent.remove(containersCgroup());
@@ -65,8 +73,7 @@ interface GuardContract {
 
     @Test
     default void noResumeAndNoKillThawsTheParent() throws Exception {
-        var parent = created("frozen", "sleep 1000 & sleep 1000");
-        runtime().start("frozen");
+        var parent = sleeping("frozen", "sleep 1000 & sleep 1000");
         runtime().pause("frozen");
         parent.setFrozen(true);
 
@@ -94,15 +101,16 @@ interface GuardContract {
     /** The freeze may come just after the runtime has looked. runc then blocks the shim, and crun refuses. */
     @Test
     default void killsAContainerInWhichACommandIsStarting() throws Exception {
-        var parent = created("blocked", "exec sleep 1000");
-        runtime().start("blocked");
+        var parent = sleeping("blocked", "exec sleep 1000");
         parent.setFrozen(true);
         var exec = "ctr --address \"$0\" --namespace \"$1\" tasks exec --exec-id late blocked true";
         try (var late = new Program("sh", "-c", exec, config().socket().toString(), config().namespace()).start()) {
+            // runc adds it to one hierarchy after another, and a kill only finds it in the freezer's.
+            var freezer = parent.freezer().getParent();
             await(
                     "the command",
                     () -> !late.handle().isAlive()
-                            || runtime().processes("blocked").size() > 1);
+                            || CgroupFiles.processes(freezer).size() > 1);
 
             runtime().kill("blocked", 9, true);
 
