@@ -93,11 +93,10 @@ record ContainerTasks(ContainerdClient client) {
 
     /** False if the task is running. A missing task is not an error. */
     boolean delete(String containerId) {
+        var request = DeleteTaskRequest.newBuilder().setContainerId(containerId).build();
+        var what = "delete container " + containerId;
         try {
-            client.tasks()
-                    .delete(DeleteTaskRequest.newBuilder()
-                            .setContainerId(containerId)
-                            .build());
+            client.tasks().delete(request);
             return true;
         } catch (StatusRuntimeException e) {
             Optional<Process> process = find(containerId);
@@ -106,8 +105,12 @@ record ContainerTasks(ContainerdClient client) {
             }
             return switch (process.get().getStatus()) {
                 case STATUS_RUNNING, STATUS_PAUSED, STATUS_PAUSING, STATUS_CREATED -> false;
-                case STATUS_STOPPED, STATUS_UNKNOWN, UNRECOGNIZED ->
-                    throw client.failure("delete container " + containerId, e);
+                case STATUS_STOPPED -> {
+                    // It may have ended just after containerd refused.
+                    client.callUnlessGone(what, () -> client.tasks().delete(request));
+                    yield true;
+                }
+                case STATUS_UNKNOWN, UNRECOGNIZED -> throw client.failure(what, e);
             };
         }
     }

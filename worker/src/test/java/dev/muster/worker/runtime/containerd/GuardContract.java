@@ -127,6 +127,14 @@ interface GuardContract {
         delete(parent);
     }
 
+    /** The deletion kills it first, so in some rounds it ends between two calls to containerd. */
+    @Test
+    default void deletesAContainerThatEndsMeanwhile() throws IOException {
+        for (int round = 0; round < 20; round++) {
+            delete(sleeping("ending" + round, "exec sleep 1000"));
+        }
+    }
+
     @Test
     default void aGuardedContainerHasItsMemoryLimit() throws Exception {
         var parent = created("hungry", "a=x; while :; do a=$a$a; done");
