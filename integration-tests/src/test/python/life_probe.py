@@ -167,6 +167,8 @@ def mark_volume() -> None:
 
 
 def main() -> None:
+    # The resolver's usual timeout. The test hosts set one second, which a busy machine often misses.
+    os.environ["RES_OPTIONS"] = "timeout:5"
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     signal.signal(signal.SIGUSR1, lambda *_: sys.exit(1))
     mark_volume()
