@@ -36,9 +36,10 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
         try (var socket = NetlinkSocket.open()) {
             for (var assigned : Addresses.list(socket)) {
                 if (assigned.address().address().equals(address)) {
-                    var link = socket.ask(readLink(assigned.index()), Links.IFINFOMSG);
-                    if (link.shortAt(2) == ARPHRD_ETHER && (link.intAt(8) & (IFF_RUNNING | IFF_NOARP)) == IFF_RUNNING) {
-                        return link.bytes(Links.IFLA_ADDRESS)
+                    var link = Links.read(socket, assigned.index()).filter(AddressProbe::canAsk);
+                    if (link.isPresent()) {
+                        return link.get()
+                                .bytes(Links.IFLA_ADDRESS)
                                 .map(mac -> new AddressProbe(address, assigned.index(), MAC.formatHex(mac)));
                     }
                 }
@@ -47,8 +48,8 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
         }
     }
 
-    private static NetlinkRequest readLink(int index) {
-        return new NetlinkRequest("read links", Links.RTM_GETLINK, 0).link(UNSPEC, index, 0, 0);
+    private static boolean canAsk(NetlinkReply link) {
+        return link.shortAt(2) == ARPHRD_ETHER && (link.intAt(8) & (IFF_RUNNING | IFF_NOARP)) == IFF_RUNNING;
     }
 
     /** The hardware addresses of the other hosts that answer. Takes 0.6 s, also if the caller is interrupted. */
@@ -57,7 +58,8 @@ public record AddressProbe(Ipv4 address, int link, String mac) {
         if (!found.isEmpty()) {
             // Any other link of this host in the same network may answer.
             try (var socket = NetlinkSocket.open()) {
-                for (var own : socket.dump(readLink(0), Links.IFINFOMSG)) {
+                var request = new NetlinkRequest("list links", Links.RTM_GETLINK, 0).link(UNSPEC, 0, 0, 0);
+                for (var own : socket.dump(request, Links.IFINFOMSG)) {
                     own.bytes(Links.IFLA_ADDRESS).map(MAC::formatHex).ifPresent(found::remove);
                 }
             }

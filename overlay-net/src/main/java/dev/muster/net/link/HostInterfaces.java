@@ -94,11 +94,10 @@ public final class HostInterfaces implements AutoCloseable {
                 .toList();
     }
 
-    public Interface link(int index) {
-        var reply = socket.ask(
-                new NetlinkRequest("read link " + index, Links.RTM_GETLINK, 0).link(UNSPEC, index, 0, 0),
-                Links.IFINFOMSG);
-        return new Interface(index, reply.text(Links.IFLA_IFNAME).orElse(""), (reply.intAt(8) & IFF_RUNNING) != 0);
+    public Optional<Interface> link(int index) {
+        return Links.read(socket, index)
+                .map(reply -> new Interface(
+                        index, reply.text(Links.IFLA_IFNAME).orElse(""), (reply.intAt(8) & IFF_RUNNING) != 0));
     }
 
     /** The link of the default route for addresses of this one's version. */

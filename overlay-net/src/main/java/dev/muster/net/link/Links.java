@@ -204,6 +204,19 @@ public final class Links {
                 .tolerating(Errno.ENODEV);
     }
 
+    /** Empty if the link is gone: it can be removed at any time. */
+    static Optional<NetlinkReply> read(NetlinkSocket socket, int index) {
+        var request = new NetlinkRequest("read link " + index, RTM_GETLINK, 0).link(UNSPEC, index, 0, 0);
+        try {
+            return Optional.of(socket.ask(request, IFINFOMSG));
+        } catch (KernelException e) {
+            if (e.errno() != Errno.ENODEV) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     public static List<Link> list(NetlinkSocket socket) {
         var links = new ArrayList<Link>();
         var request = new NetlinkRequest("list links", RTM_GETLINK, 0).link(UNSPEC, 0, 0, 0);

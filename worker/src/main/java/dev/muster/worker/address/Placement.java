@@ -51,14 +51,14 @@ record Placement(FloatingAddress address, Candidate own, Interface dataLink, Lis
         var dataLink = assigned.stream()
                 .filter(one -> one.address().equals(dataPath) && !one.isOnLoopback())
                 .findFirst()
-                .map(one -> named(host.link(one.link())))
+                .map(one -> named(link(host, one.link())))
                 .orElseThrow(() -> new Unable("no link has the data path address " + own.getDataPathAddress()));
         var ips = new ArrayList<OnLink>();
         for (var text : address.getSpec().getAddressesList()) {
             var ip = InetAddress.ofLiteral(text);
             var neighbour = assigned.stream()
                     .filter(one -> !one.isOnLoopback() && !one.isSingle() && one.hasInSubnet(ip))
-                    .filter(one -> !host.link(one.link()).name().startsWith(prefix + "-"))
+                    .filter(one -> !link(host, one.link()).name().startsWith(prefix + "-"))
                     .max(Comparator.comparingInt(Assigned::prefixBits));
             if (neighbour.filter(one -> one.reserves(ip)).isPresent()) {
                 throw new Unable(text + " is the network or broadcast address of its subnet: choose another one");
@@ -71,7 +71,7 @@ record Placement(FloatingAddress address, Candidate own, Interface dataLink, Lis
             int link = neighbour.isPresent()
                     ? neighbour.get().link()
                     : host.defaultLink(ip).orElse(dataLink.index());
-            ips.add(new OnLink(ip, named(host.link(link)), neighbour.map(Assigned::address)));
+            ips.add(new OnLink(ip, named(link(host, link)), neighbour.map(Assigned::address)));
         }
         return new Placement(address, own, dataLink, List.copyOf(ips));
     }
@@ -91,6 +91,10 @@ record Placement(FloatingAddress address, Candidate own, Interface dataLink, Lis
                 || !addresses.allMatch(text -> AddressSyntax.literal(text).isPresent())) {
             throw new Unable("the managers have sent an address that is not valid");
         }
+    }
+
+    private static Interface link(HostInterfaces host, int index) {
+        return host.link(index).orElseThrow(() -> new Unable("the link that it needs has just been removed"));
     }
 
     private static Interface named(Interface link) {
