@@ -329,6 +329,7 @@ class ManagersIT {
                 .isEqualTo("This node joined a swarm as a manager.");
         assertThat(swarm.configs(leader)).contains("alone");
         assertThat(nodeId(leader, "self")).isNotEqualTo(id);
+        swarm.awaitReachable(SOON, leader, staying);
     }
 
     /** From one manager to three: the second to join needs the vote of the first before it can vote itself. */
