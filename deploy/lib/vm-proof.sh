@@ -45,7 +45,7 @@ registry_add() {
 fails() {
     say "FAILED: $*"
     say "--- the daemon"
-    vm journalctl --no-pager --quiet --unit musterd --lines 40 --output cat >&2 || true
+    vm journalctl --no-pager --quiet --unit musterd --lines 400 --output cat >&2 || true
     say "--- containerd"
     vm 'tail -n 15 /var/lib/muster/containerd.log /var/lib/muster/*/containerd.log 2>/dev/null' >&2 || true
     say "--- the service"
