@@ -68,5 +68,5 @@ boot() {
         -device virtio-net-pci,netdev=wire,romfile= -device virtio-rng-pci \
         -nodefaults -display none -serial "file:$work/console" </dev/null >"$work/qemu" 2>&1 &
     machine=$!
-    wait_until 900 boots >"$work/boot" || die "the machine does not boot: $(tail -5 "$work/qemu" "$work/console")"
+    wait_until 900 boots >"$work/boot" || die "the machine does not boot: $(tail -n 5 "$work/qemu" "$work/console")"
 }
