@@ -10,6 +10,13 @@ build_package() {
     rm -rf "$dist"
     "$deploy/dist/build.sh"
     cp "$dist/SHA256SUMS" "$dist/sums"
+    file_sums >"$dist/file-sums"
+}
+
+# The checksum of each file in the archive for hosts.
+file_sums() {
+    # shellcheck disable=SC2016 # expanded by tar's shell
+    tar -xzf "$dist"/muster-*-linux-"$own".tar.gz --to-command 'echo "$(sha256sum | cut -c1-64) $TAR_FILENAME"'
 }
 
 # The packages from which a cluster is upgraded.
@@ -36,6 +43,7 @@ test_second_build() {
     if (umask 077 && TZ=Asia/Tokyo LC_ALL=C "$deploy/dist/build.sh") && (cd "$dist" && sha256sum --quiet -c sums >&2); then
         pass
     else
+        diff "$dist/file-sums" <(file_sums) >&2 || true
         fail "dist/build.sh makes other bytes the second time"
     fi
 }
