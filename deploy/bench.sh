@@ -143,6 +143,7 @@ take_package() {
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     export MUSTER_PACKAGE
     dpkg-deb -x "$packages"/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
+    if [ -e "$MUSTER_PACKAGE/usr/lib/muster/lib/startup-cache.sh" ]; then "$MUSTER_PACKAGE/usr/lib/muster/lib/startup-cache.sh"; fi
     if [ -e "$MUSTER_PACKAGE/usr/lib/muster/lib/daemon-cache.sh" ]; then "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache; fi
 }
 

@@ -93,10 +93,7 @@ replace_jars() {
         built=$(find "$deploy"/{cli,node}/target -maxdepth 2 -name "${jar##*/}" -print -quit)
         [ -n "$built" ] || die "this tree has not built ${jar##*/}: --jars needs a build, and a package of the same version"
         cp "$built" "$jar"
-        touch --reference "$root/bin/muster" "$jar"
     done
-    "$deploy/lib/startup-classes.sh" >"$root/lib/cli/classes.list"
-    "$deploy/lib/startup-cache.sh" "$root/bin/muster"
     package=$work/muster_replaced.deb
     dpkg-deb -Znone --root-owner-group --build "$work/replaced" "$package" >"$work/log"
     rm -rf "$work/replaced"

@@ -10,7 +10,7 @@
 #   muster-VERSION-linux-ARCH.tar.gz   for other distributions, with the same runtime
 #   muster-cli-VERSION.tar.gz          only the command, for any system with Java 25
 #   SHA256SUMS                         the checksums of these files
-# Each has an SBOM (sbom.cdx.json) and THIRD-PARTY-NOTICES.txt. With the same JDKs, a commit that is built in the same folder gives the same bytes.
+# Each has an SBOM (sbom.cdx.json) and THIRD-PARTY-NOTICES.txt. With the same JDKs, a commit always gives the same bytes.
 
 set -euo pipefail
 dist=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
@@ -52,30 +52,17 @@ copy_jars() {
 # add_contents FOLDER: its SBOM and its third-party notices. Fails if a jar is not the one that Maven has resolved.
 add_contents() { tool contents.ContentsMain "$1" "${1##*/}" "$(debian_version)" "$deploy/packaging/target/bom.json"; }
 
-# Gives every file the time of the commit. Caches are made afterwards, because they depend on the jars' times.
-set_times() { find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +; }
-
-# Only the package's own runtime can make the command's start-up cache. If that is from another JDK, it may not run here:
-# then the package gets the script instead, and the installation runs it.
-add_startup_cache() {
-    step "package: start-up cache"
-    if [ -n "$jdk" ]; then
-        "$deploy/lib/startup-classes.sh" >"$root/lib/cli/classes.list"
-        install -m 755 "$deploy/lib/startup-cache.sh" "$root/lib/"
-    else
-        "$deploy/lib/startup-classes.sh" "$root/runtime/bin/java" >"$root/lib/cli/classes.list"
-        "$deploy/lib/startup-cache.sh" "$root/bin/muster"
-    fi
-}
-
 build_tree() {
+    local training=dev/muster/packaging/training
     mkdir -p "$root/bin"
     step "package: Java runtime"
     build_runtime "$root/runtime"
     step "package: jars"
     copy_jars
     cp "$deploy/bin/muster" "$deploy/bin/musterd" "$root/bin/"
-    cp "$deploy"/lib/{say,daemon-cache}.sh "$root/lib/"
+    # The start-up caches are made on the host: they are records of a run, so two builds could differ in them.
+    cp "$deploy"/lib/{say,daemon-cache,startup-cache}.sh "$root/lib/"
+    install -D -m 644 -t "$root/lib/training/$training" "$deploy/packaging/target/classes/$training"/*.class
     cp -r "$dist"/{systemd,monitoring,install.sh,needrestart.conf} "$deploy/../README.md" "$deploy/../CHANGELOG.md" "$deploy/../LICENSE" "$root/"
     # The docs go where the README's links point.
     mkdir -p "$root/deploy"
@@ -84,11 +71,8 @@ build_tree() {
     tool manual.ManualMain "$root/man"
     add_contents "$root"
     for shell in bash zsh; do java -cp "$root/lib/cli/*" dev.muster.cli.MusterMain completion "$shell" >"$root/completion/muster.$shell"; done
-    chmod -R u=rwX,go=rX "$root"
-    set_times
-    add_startup_cache
     (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort >files)
-    set_times
+    chmod -R u=rwX,go=rX "$root"
 }
 
 # archive FOLDER NAME: makes NAME.tar.gz of a folder in $work.
@@ -143,7 +127,7 @@ work=$out/$architecture
 root=$work/muster
 SOURCE_DATE_EPOCH=$(commit_time)
 export SOURCE_DATE_EPOCH
-# The content of the JVM's caches depends on the locale and the time zone.
+# The results must not depend on the caller's locale, time zone or umask.
 export LC_ALL=C.UTF-8 TZ=UTC
 umask 022
 build_muster

@@ -23,10 +23,7 @@ fi
 # Remove files left by the previous version: Java would load them too.
 (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort | LC_ALL=C comm -13 files - | xargs -r -d '\n' rm -f)
 
-# Only an archive without a start-up cache has this script.
-if [ -e "$root/lib/startup-cache.sh" ]; then
-    (umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "could not create the start-up cache; the muster command works, but starts more slowly"
-fi
+(umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "could not create the start-up cache; the muster command works, but starts more slowly"
 
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd

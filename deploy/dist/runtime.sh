@@ -19,6 +19,7 @@ keep_providers() {
 architecture_of() { readelf --file-header "$1" | sed -n 's/^ *Machine:.*X86-64$/amd64/p; s/^ *Machine: *AArch64$/arm64/p'; }
 
 # build_runtime DIRECTORY: the modules are not compressed, since a JVM maps compressed ones into its memory and copies others.
+# There is no cache of the JDK's classes: it would cost the daemon 2 MB of memory.
 build_runtime() {
     "$JAVA_HOME/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 ${jdk:+--module-path "$jdk/jmods"} --add-modules "$modules" \
         --strip-java-debug-attributes --exclude-files '**.debuginfo' --no-header-files --no-man-pages --output "$1" >&2 ||
@@ -29,7 +30,4 @@ build_runtime() {
     # Muster trusts the authorities of the host that it runs on, not those of the host that built it.
     rm "$1/lib/security/cacerts"
     find "$1" -type f \( -name '*.so' -o -path '*/bin/java' -o -name jspawnhelper \) -exec "$strip" --strip-unneeded {} +
-    # The command's start-up cache records this file's time. The daemon has no cache of the JDK's classes: it would cost
-    # 2 MB of memory.
-    touch -d "@$SOURCE_DATE_EPOCH" "$1/lib/modules"
 }

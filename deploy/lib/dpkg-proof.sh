@@ -68,6 +68,8 @@ done
 is 0 "$(perl -e 'do $_ for @ARGV; print map { $nrconf{override_rc}{$_} } grep { "musterd.service" =~ $_ } keys %{$nrconf{override_rc}}' \
     "$host"/etc/needrestart/conf.d/muster.conf)" "whether needrestart restarts the daemon"
 is "restart musterd.service " "$(cat "$host/calls")" "asked of systemd by the installation"
+is 1 "$(MUSTER_JAVA_OPTS=-Xlog:class+load chroot --userspec nobody "$host" /usr/bin/muster --version | grep -c 'MusterMain source: shared')" \
+    "whether a user's command starts from the cache"
 
 # Install muster-docker in place of Docker, then remove it.
 cp "$2" "$host/docker.deb"
@@ -85,6 +87,7 @@ echo "$$ 1" >"$host/run/muster/containerd.pid"
 mount --mkdir -t tmpfs muster-secrets "$host/run/muster/secrets/task"
 echo swordfish >"$host/run/muster/secrets/task/0"
 on_copy dpkg --remove muster
+[ ! -e "$host/usr/lib/muster" ] || die "the start-up cache outlives the package"
 [ ! -e "$host/run/muster/secrets/task/0" ] || die "a task's secret outlives the package"
 is "start musterd.service stop musterd.service " "$(cat "$host/calls")" "asked of systemd by the removal"
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after the removal"

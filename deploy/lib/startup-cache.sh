@@ -1,24 +1,45 @@
 #!/bin/bash
-# Makes the cache that lets the muster command start in half of the time: `startup-cache.sh [MUSTER]`, with the path of a bin/muster.
-# It has the classes that startup-classes.sh lists, parsed and checked. The same jars at the same path, with the same Java runtime,
-# give the same bytes. Run it after each build; without it the command works too.
+# Makes the cache that lets the muster command start in half of the time. It has the classes that typical commands load, parsed and
+# checked. Each build and each installation runs this; without the cache the command works too.
 set -euo pipefail
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 # shellcheck source=say.sh
 . "$here/say.sh"
-muster=$(readlink -f "${1:-$here/../bin/muster}")
-root=${muster%/bin/muster}
+root=${here%/*}
 
-if [ -d "$root/lib/cli" ]; then
-    jars=$root/lib/cli
+if [ -d "$here/cli" ]; then
+    jars=$here/cli training=$here/training java=$root/runtime/bin/java
 else
-    jars=$root/cli/target
-    "$here/startup-classes.sh" >"$jars/classes.list"
+    jars=$root/cli/target training=$root/packaging/target/classes
+    # shellcheck source=java.sh
+    . "$here/java.sh"
 fi
+
+# train CLASS ARGUMENT…
+train() {
+    LC_ALL=C.UTF-8 "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:off -XX:DumpLoadedClassList="$1.list" \
+        -cp "$jars/*:$jars/lib/*:$training" "$@" >/dev/null
+}
+
+# Works in the cache's folder, because the command's options are split at spaces.
+make_cache() {
+    cd "$jars/cache" &&
+        train dev.muster.packaging.training.TrainingMain &&
+        train dev.muster.cli.MusterMain --help &&
+        # Only the names: the numbers in the two lists would clash.
+        sed -e '/^#/d; /^@cp/d; \#dev/muster/packaging/#d; s/ id: [0-9]*$//' ./*.list | LC_ALL=C sort -u >classes &&
+        MUSTER_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=new.jsa" "$root/bin/muster" &&
+        rm ./*.list classes &&
+        # The command does not check the cache, so it must never see a part of one.
+        sync new.jsa &&
+        mv new.jsa muster.jsa
+}
+
+# This takes 220 MiB. If the host has less to spare, the kernel ends this instead of a container.
+if [ -w /proc/self/oom_score_adj ]; then echo 1000 >/proc/self/oom_score_adj; fi
 rm -rf "$jars/cache"
 mkdir "$jars/cache"
-# The paths are relative, because the options are split at spaces.
-if ! log=$(cd "$jars" && MUSTER_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=classes.list -XX:SharedArchiveFile=cache/muster.jsa" "$muster" 2>&1); then
+if ! log=$(make_cache 2>&1); then
     tail -20 <<<"$log" >&2
     rm -rf "$jars/cache"
     die "the cache for the muster command could not be made"

@@ -10,7 +10,7 @@
     </parent>
     <artifactId>muster-packaging</artifactId>
     <name>Muster packaging</name>
-    <description>The tools that build the packages. They are not shipped.</description>
+    <description>The tools that build the packages. Only the training for the command's start-up cache is shipped.</description>
     <dependencies>
         <!-- The two programs, and with them everything that is shipped. -->
         <dependency>

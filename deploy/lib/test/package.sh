@@ -10,13 +10,12 @@ build_package() {
     rm -rf "$dist"
     "$deploy/dist/build.sh"
     cp "$dist/SHA256SUMS" "$dist/sums"
-    file_sums >"$dist/file-sums"
 }
 
-# The checksum of each file in the archive for hosts.
+# file_sums FOLDER: the checksum of each file in its archive for hosts.
 file_sums() {
     # shellcheck disable=SC2016 # expanded by tar's shell
-    tar -xzf "$dist"/muster-*-linux-"$own".tar.gz --to-command 'echo "$(sha256sum | cut -c1-64) $TAR_FILENAME"'
+    tar -xzf "$1"/muster-*-linux-"$own".tar.gz --to-command 'echo "$(sha256sum | cut -c1-64) $TAR_FILENAME"'
 }
 
 # The packages from which a cluster is upgraded.
@@ -27,25 +26,32 @@ build_release() {
     leave_out "the upgrade from the last release" "it needs the git history"
 }
 
-# with_package COMMAND…: its clusters run the package as users do, with its runtime, its flags and its start-up cache.
+# with_package COMMAND…: its clusters run the package as users do, with its runtime, its flags and its start-up caches.
 with_package() {
     local -x MUSTER_PACKAGE
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     dpkg-deb -x "$dist"/muster_*_"$own".deb "$MUSTER_PACKAGE"
+    "$MUSTER_PACKAGE/usr/lib/muster/lib/startup-cache.sh"
     "$MUSTER_PACKAGE/usr/sbin/musterd" --make-cache
     "$@"
     rm -rf "$MUSTER_PACKAGE"
 }
 
+# Builds everything again as someone who checks a release would: with another folder, time zone, language and umask.
 test_second_build() {
+    local copy
     step "dist/build.sh again"
-    # Simulates another machine: a different time zone, language and umask.
-    if (umask 077 && TZ=Asia/Tokyo LC_ALL=C "$deploy/dist/build.sh") && (cd "$dist" && sha256sum --quiet -c sums >&2); then
+    copy=$(mktemp -d /tmp/muster-source.XXXX)
+    tar -C "$tree" --exclude target --exclude node_modules -cf - . | (umask 077 && tar -C "$copy" --no-same-permissions --no-same-owner -xf -)
+    if ! (umask 077 && TZ=Asia/Tokyo LC_ALL=C "$copy/deploy/dist/build.sh"); then
+        fail "dist/build.sh in another folder"
+    elif (cd "$copy/deploy/dist/target" && sha256sum --quiet -c "$dist/sums" >&2); then
         pass
     else
-        diff "$dist/file-sums" <(file_sums) >&2 || true
+        diff <(file_sums "$dist") <(file_sums "$copy/deploy/dist/target") >&2 || true
         fail "dist/build.sh makes other bytes the second time"
     fi
+    rm -rf "$copy"
 }
 
 # has_code FOLDER ARCHITECTURE WHAT: checks that there is native code for no other architecture or system, also inside jars.
@@ -77,11 +83,6 @@ check_package() {
     has_contents "$lib/.." "$root/usr/share/doc/muster" "the package for $1"
     if compgen -G "$lib/native/libnetty_transport_native_epoll_*.so" >/dev/null; then pass; else fail "the package for $1 has no epoll"; fi
     if compgen -G "$lib/native/libnetty_tcnative_linux_*.so" >/dev/null; then pass; else fail "the package for $1 has no BoringSSL"; fi
-    # A start-up cache fits only the architecture that has made it.
-    case $([ "$1" = "$own" ] && echo own),$(cd "$lib" && find . -name muster.jsa -o -name startup-cache.sh) in
-    own,./cli/cache/muster.jsa | ,./startup-cache.sh) pass ;;
-    *) fail "the package for $1 must have its own start-up cache, or else the script that makes it" ;;
-    esac
     rm -rf "$root"
 }
 
@@ -180,7 +181,7 @@ installs() {
         /opt/muster/install.sh
         [ ! -e /opt/muster/lib/node/earlier.jar ] || { echo "the jars of an earlier version stay"; exit 1; }
         cmp /opt/muster/needrestart.conf /etc/needrestart/conf.d/muster-archive.conf
-        muster --version
+        MUSTER_JAVA_OPTS=-Xlog:class+load muster --version | grep "MusterMain source: shared"
         musterd --version
         completed=$(bash -euc ". /usr/share/bash-completion/completions/muster
             COMP_WORDS=(muster serv) COMP_CWORD=1 COMP_LINE=\"muster serv\" COMP_POINT=11
