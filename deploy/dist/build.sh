@@ -10,7 +10,7 @@
 #   muster-VERSION-linux-ARCH.tar.gz   for other distributions, with the same runtime
 #   muster-cli-VERSION.tar.gz          only the command, for any system with Java 25
 #   SHA256SUMS                         the checksums of these files
-# Each has an SBOM (sbom.cdx.json) and THIRD-PARTY-NOTICES.txt. With the same JDKs, a commit always gives the same bytes.
+# Each has an SBOM (sbom.cdx.json) and THIRD-PARTY-NOTICES.txt. The same commit, file permissions and JDKs give the same bytes.
 
 set -euo pipefail
 dist=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)

@@ -15,6 +15,8 @@ tree=$(git -C "$dist" rev-parse --show-toplevel) || die "a release is built from
 changes=$(git -C "$tree" status --porcelain)
 [ -z "$changes" ] || die "these changes would not be in the release, so commit or remove them first:"$'\n'"$changes"
 
+# Maven copies the permissions of source files into the jars.
+umask 022
 clone=$(mktemp -d)
 trap 'rm -rf "$clone"' EXIT
 git -C "$clone" init --quiet

@@ -42,7 +42,7 @@ test_second_build() {
     local copy
     step "dist/build.sh again"
     copy=$(mktemp -d /tmp/muster-source.XXXX)
-    tar -C "$tree" --exclude target --exclude node_modules -cf - . | (umask 077 && tar -C "$copy" --no-same-permissions --no-same-owner -xf -)
+    tar -C "$tree" --exclude target --exclude node_modules -cf - . | tar -C "$copy" --no-same-owner -xpf -
     if ! (umask 077 && TZ=Asia/Tokyo LC_ALL=C "$copy/deploy/dist/build.sh"); then
         fail "dist/build.sh in another folder"
     elif (cd "$copy/deploy/dist/target" && sha256sum --quiet -c "$dist/sums" >&2); then
