@@ -23,8 +23,6 @@ fi
 # Remove files left by the previous version: Java would load them too.
 (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort | LC_ALL=C comm -13 files - | xargs -r -d '\n' rm -f)
 
-(umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "could not create the start-up cache; the muster command works, but starts more slowly"
-
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd
 install -D -m 644 -t /etc/systemd/system "$root"/systemd/*.service
@@ -36,4 +34,6 @@ if [ -d /usr/share/bash-completion ]; then
 fi
 for page in "$root"/man/*; do install -D -m 644 "$page" "/usr/local/share/man/man${page##*.}/${page##*/}"; done
 if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
+# The command also works without its cache. The script says so if it fails.
+"$root/lib/startup-cache.sh" || true
 say "installed; start with: systemctl enable --now musterd"

@@ -106,7 +106,7 @@ build_with() {
     mv "$started" "$tree/deploy/target/built-by-scripts"
 }
 
-# Each build writes the command's jar anew, and the cache belongs to one jar.
+# Each build writes the command's jar anew, and the cache belongs to one jar. The command also works without it.
 build_cache() {
-    "$deploy/lib/startup-cache.sh" >&2 || say "the command's start-up cache could not be made; it works without, but starts slower"
+    "$deploy/lib/startup-cache.sh" || true
 }

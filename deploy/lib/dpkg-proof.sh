@@ -59,7 +59,7 @@ install_archive
 spoil_package
 if on_copy dpkg --force-depends --install /spoilt.deb; then die "a package with a file of another one is installed"; fi
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after an installation that failed"
-on_copy dpkg --force-depends --install /muster.deb
+on_copy _JAVA_OPTIONS=-XX:-UseCompressedOops dpkg --force-depends --install /muster.deb
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after the installation"
 for gone in "$unit" /usr/local/bin/muster /usr/local/share/man/man1/muster.1 /etc/needrestart/conf.d/muster-archive.conf; do
     if [ -e "$host$gone" ] || [ -L "$host$gone" ]; then die "the archive's $gone hides the package's"; fi

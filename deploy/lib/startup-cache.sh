@@ -17,18 +17,18 @@ fi
 
 # train CLASS ARGUMENT…
 train() {
-    LC_ALL=C.UTF-8 "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:off -XX:DumpLoadedClassList="$1.list" \
-        -cp "$jars/*:$jars/lib/*:$training" "$@" >/dev/null
+    LC_ALL=C.UTF-8 timeout --foreground 10m "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+DisplayVMOutputToStderr \
+        -Xshare:off -XX:DumpLoadedClassList="$1.list" -cp "$jars/*:$jars/lib/*:$training" "$@" >/dev/null
 }
 
 # Works in the cache's folder, because the command's options are split at spaces.
 make_cache() {
-    cd "$jars/cache" &&
+    mkdir "$jars/cache" && cd "$jars/cache" &&
         train dev.muster.packaging.training.TrainingMain &&
         train dev.muster.cli.MusterMain --help &&
         # Only the names: the numbers in the two lists would clash.
         sed -e '/^#/d; /^@cp/d; \#dev/muster/packaging/#d; s/ id: [0-9]*$//' ./*.list | LC_ALL=C sort -u >classes &&
-        MUSTER_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=new.jsa" "$root/bin/muster" &&
+        MUSTER_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=new.jsa" timeout --foreground 10m "$root/bin/muster" &&
         rm ./*.list classes &&
         # The command does not check the cache, so it must never see a part of one.
         sync new.jsa &&
@@ -37,11 +37,14 @@ make_cache() {
 
 # This takes 220 MiB. If the host has less to spare, the kernel ends this instead of a container.
 if [ -w /proc/self/oom_score_adj ]; then echo 1000 >/proc/self/oom_score_adj; fi
+# The cache is for all users, whatever options this one gives to Java.
+unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+umask 022
+say "making the start-up cache of the muster command"
 rm -rf "$jars/cache"
-mkdir "$jars/cache"
 if ! log=$(make_cache 2>&1); then
-    tail -20 <<<"$log" >&2
+    sed '/^[[:space:]]*at /d' <<<"$log" | tail -5 >&2
     rm -rf "$jars/cache"
-    die "the cache for the muster command could not be made"
+    die "could not make the cache, which needs 40 MB in $jars and a writable /tmp. The muster command works, but starts more slowly." \
+        "To try again, run $here/startup-cache.sh"
 fi
-say "muster starts from $jars/cache/muster.jsa"
