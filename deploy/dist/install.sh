@@ -25,7 +25,10 @@ fi
 
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd
-install -D -m 644 -t /etc/systemd/system "$root"/systemd/*.service
+install -D -m 644 -t /etc/systemd/system "$root/systemd/musterd.service"
+# 'systemctl mask' needs this unit's name in /etc, where earlier versions had the file.
+install -D -m 644 -t /usr/local/lib/systemd/system "$root/systemd/musterd-cache.service"
+[ -L /etc/systemd/system/musterd-cache.service ] || rm -f /etc/systemd/system/musterd-cache.service
 # Not under the name of the package's file, about which dpkg would ask.
 exemption=/etc/needrestart/conf.d/muster-archive.conf
 if [ ! -e "$exemption" ]; then install -D -m 644 "$root/needrestart.conf" "$exemption"; fi

@@ -37,6 +37,7 @@ install_archive() {
     touch "$host/opt/muster/man/muster.1" "$host/usr/local/share/man/man1/muster.1"
     ln -sf /opt/muster/bin/muster "$host/usr/local/bin/muster"
     echo ExecStart=/opt/muster/bin/musterd >"$host$unit"
+    install -D /dev/null "$host/usr/local/lib/systemd/system/musterd-cache.service"
     install -D /dev/null "$host/etc/needrestart/conf.d/muster-archive.conf"
     echo MUSTER_HEAP=2g >"$host$settings"
 }
@@ -61,7 +62,7 @@ if on_copy dpkg --force-depends --install /spoilt.deb; then die "a package with 
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after an installation that failed"
 on_copy _JAVA_OPTIONS=-XX:-UseCompressedOops dpkg --force-depends --install /muster.deb
 is MUSTER_HEAP=2g "$(cat "$host$settings")" "settings after the installation"
-for gone in "$unit" /usr/local/bin/muster /usr/local/share/man/man1/muster.1 /etc/needrestart/conf.d/muster-archive.conf; do
+for gone in "$unit" /usr/local/{bin/muster,share/man/man1/muster.1,lib/systemd/system/musterd-cache.service} /etc/needrestart/conf.d/muster-archive.conf; do
     if [ -e "$host$gone" ] || [ -L "$host$gone" ]; then die "the archive's $gone hides the package's"; fi
 done
 # shellcheck disable=SC2016 # Perl, which is how needrestart reads these files

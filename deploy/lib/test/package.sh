@@ -172,11 +172,12 @@ installs() {
     local outcome=0
     # shellcheck disable=SC2016 # expanded in the namespace
     unshare --mount bash -euc '
-        for place in /usr/lib/jvm /opt/muster /usr/local/bin /usr/local/share/man /etc/systemd/system /etc/needrestart /usr/share/bash-completion; do
+        for place in /usr/lib/jvm /opt/muster /usr/local/bin /usr/local/share/man /usr/local/lib /etc/systemd/system /etc/needrestart /usr/share/bash-completion; do
             mkdir -p "$place"
             mount -t tmpfs none "$place"
         done
         install -D /dev/null /opt/muster/lib/node/earlier.jar
+        touch /etc/systemd/system/musterd-cache.service
         tar -C /opt -xzf "$1"
         /opt/muster/install.sh
         [ ! -e /opt/muster/lib/node/earlier.jar ] || { echo "the jars of an earlier version stay"; exit 1; }
@@ -194,7 +195,11 @@ installs() {
             words=(muster serv) CURRENT=2
             _muster")
         [ "$completed" = service ] || { echo "zsh completes serv to $completed"; exit 1; }
-        if command -v systemd-analyze >/dev/null; then systemd-analyze verify /etc/systemd/system/musterd{,-cache}.service; fi
+        if command -v systemd-analyze >/dev/null; then systemd-analyze verify musterd{,-cache}.service; fi
+        # As "systemctl mask" does.
+        ln -s /dev/null /etc/systemd/system/musterd-cache.service
+        /opt/muster/install.sh
+        [ -L /etc/systemd/system/musterd-cache.service ] || { echo "the installation has unmasked the unit of the cache"; exit 1; }
     ' installs "$1" >&2 || outcome=$?
     rmdir --ignore-fail-on-non-empty /opt/muster || true
     return "$outcome"
