@@ -33,6 +33,7 @@
         <revision>0.3.0</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- The time of the files in the jars. It is fixed, because Maven keeps an unchanged jar from the build of an earlier commit. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
         <!-- Libraries. -->
@@ -77,8 +78,9 @@
         <!-- With a commit, the formatter looks only at the files that have changed since. -->
         <spotless.since>NONE</spotless.since>
 
-        <!-- The build scripts give the abbreviated commit as -Dmuster.commit. -->
+        <!-- The build scripts set the abbreviated commit and its time. -->
         <muster.commit>unknown</muster.commit>
+        <muster.commit.time>${project.build.outputTimestamp}</muster.commit.time>
         <!-- The tags of the tests that `mvn verify` leaves out; the profile "all" includes them. -->
         <excludedGroups>kernel,slow,cluster</excludedGroups>
         <!-- Most modules wait for the one before, so a module's test classes run in two JVMs. -->

@@ -97,7 +97,7 @@ build_with() {
     MAVEN_OPTS+=" -Dorg.slf4j.simpleLogger.defaultLogLevel=error -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.compiler=warn"
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
     (cd "$tree" && umask 022 && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B "$@" -Dmuster.commit="$commit" \
-        -Dproject.build.outputTimestamp="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
+        -Dmuster.commit.time="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
         rm -f "$started"
         die "the build failed, see above"
     }
