@@ -35,6 +35,7 @@ make_cache() {
         mv new.jsa muster.jsa
 }
 
+[ -w "$jars" ] || die "cannot write to $jars: run this as the owner of that folder, usually root"
 # This takes 220 MiB. If the host has less to spare, the kernel ends this instead of a container.
 if [ -w /proc/self/oom_score_adj ]; then echo 1000 >/proc/self/oom_score_adj; fi
 # The cache is for all users, whatever options this one gives to Java.
