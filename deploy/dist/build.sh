@@ -60,7 +60,7 @@ build_tree() {
     step "package: jars"
     copy_jars
     cp "$deploy/bin/muster" "$deploy/bin/musterd" "$root/bin/"
-    # The start-up caches are made on the host: they are records of a run, so two builds could differ in them.
+    # The start-up caches are made on the host: their bytes depend on the path and on a training run.
     cp "$deploy"/lib/{say,daemon-cache,startup-cache}.sh "$root/lib/"
     install -D -m 644 -t "$root/lib/training/$training" "$deploy/packaging/target/classes/$training"/*.class
     cp -r "$dist"/{systemd,monitoring,install.sh,needrestart.conf} "$deploy/../README.md" "$deploy/../CHANGELOG.md" "$deploy/../LICENSE" "$root/"

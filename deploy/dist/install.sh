@@ -26,7 +26,7 @@ fi
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd
 install -D -m 644 -t /etc/systemd/system "$root/systemd/musterd.service"
-# 'systemctl mask' needs this unit's name in /etc, where earlier versions had the file.
+# 'systemctl mask' makes a link in /etc, and fails if a file is there. So this unit goes elsewhere, and only a link stays in /etc.
 install -D -m 644 -t /usr/local/lib/systemd/system "$root/systemd/musterd-cache.service"
 [ -L /etc/systemd/system/musterd-cache.service ] || rm -f /etc/systemd/system/musterd-cache.service
 # Not under the name of the package's file, about which dpkg would ask.

@@ -38,7 +38,7 @@ make_cache() {
 [ -w "$jars" ] || die "cannot write to $jars: run this as the owner of that folder, usually root"
 # This takes 220 MiB. If the host has less to spare, the kernel ends this instead of a container.
 if [ -w /proc/self/oom_score_adj ]; then echo 1000 >/proc/self/oom_score_adj; fi
-# The cache is for all users, whatever options this one gives to Java.
+# All users share the cache, so the caller's Java options must not change it.
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 umask 022
 say "making the start-up cache of the muster command"
