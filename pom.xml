@@ -30,7 +30,7 @@
 
     <properties>
         <!-- Muster's version. The first heading of CHANGELOG.md names it too. -->
-        <revision>0.3.0</revision>
+        <revision>0.4.0</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The time of the files in the jars. It is fixed, because Maven keeps an unchanged jar from the build of an earlier commit. -->

@@ -3,7 +3,7 @@
 
 # Tests upgrade from this commit, and some linters check only what has changed since.
 # shellcheck disable=SC2034 # used by the callers
-last_release=a46890f5
+last_release=d9b01b856
 
 source_tree() { (cd "$deploy/.." && pwd); }
 

@@ -18,9 +18,13 @@ public final class FeatureLevel {
 
     public static final int V0_2_0 = 12;
     public static final int V0_3_0 = 13;
+    public static final int V0_4_0 = 14;
+
+    /** The level of the last release: the oldest one whose programs work beside this version. */
+    public static final int PREVIOUS = V0_3_0;
 
     /** The level of this version. Once it is released, the next feature that needs a level adds a new one. */
-    public static final int CURRENT = V0_3_0;
+    public static final int CURRENT = V0_4_0;
 
     private FeatureLevel() {}
 

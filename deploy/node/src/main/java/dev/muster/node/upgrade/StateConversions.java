@@ -1,0 +1,11 @@
+package dev.muster.node.upgrade;
+
+import dev.muster.manager.upgrade.Conversion;
+import java.util.List;
+
+/** The conversions of the cluster's state. The leader runs them by their levels, and within a level in this order. */
+public final class StateConversions {
+    public static final List<Conversion> ALL = List.of();
+
+    private StateConversions() {}
+}
