@@ -18,6 +18,7 @@ import dev.muster.node.member.AddressGuard;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.node.metrics.MetricsSite;
+import dev.muster.node.upgrade.NodeFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -87,6 +88,7 @@ public final class MusterdMain {
     private static void run(DaemonOptions options, BuildFacts build) {
         CarrierWatch.start(Duration.ofSeconds(1));
         FileChannel lock = lock(options.dataDir);
+        NodeFiles.convert(options.dataDir, options.runDir);
         TimeAndRandomness sources = new TimeAndRandomness(
                 InstantSource.system(), System::nanoTime, new SplittableRandom(), new SecureRandom());
         // First of all, because lookups are waiting. It is never closed: it answers until the process ends.
