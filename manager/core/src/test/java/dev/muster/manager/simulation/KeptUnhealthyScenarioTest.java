@@ -1,12 +1,10 @@
 package dev.muster.manager.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Dependency;
 import dev.muster.api.Durations;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -147,22 +145,6 @@ class KeptUnhealthyScenarioTest {
         assertThat(cluster.tasks("wants")).anyMatch(TaskStates::runs);
     }
 
-    @Test
-    void theLabelIsRefusedWhileANodeThatWouldIgnoreItHasATask() {
-        cluster.nodes(1);
-        cluster.create(Specs.replicated("web", 1));
-        cluster.run(Web.LONG);
-        cluster.node(
-                "node1",
-                node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.V0_2_0)));
-        var service = cluster.service("web");
-        var request = Specs.updateOf(service)
-                .setSpec(Specs.labelled(service.getSpec().toBuilder(), "muster.unhealthy", "keep"));
-
-        assertThatThrownBy(() -> cluster.control().services().update(request.build()))
-                .hasMessageContaining("needs a newer Muster on node node1");
-    }
-
     @ParameterizedTest
     @CsvSource({"10, PAUSED", "25, COMPLETED"})
     void aNewTaskThatTurnsUnhealthyFailsTheUpdateOnlyWhileItIsMonitored(int seconds, UpdateStatus.State result) {
@@ -217,18 +199,5 @@ class KeptUnhealthyScenarioTest {
         cluster.run(Web.LONG);
 
         assertThat(web.status()).isEqualTo(UpdateStatus.State.ROLLBACK_COMPLETED);
-    }
-
-    @Test
-    void newTasksAvoidNodesThatWouldStopThem() {
-        create(UpdateConfig.newBuilder());
-        var old = Specs.node("old");
-        old.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_2_0);
-        cluster.put(old.build());
-
-        cluster.scale("web", 6);
-        cluster.run(Web.LONG);
-
-        assertThat(web.running()).hasSize(6).noneMatch(task -> task.getNodeId().equals("old"));
     }
 }

@@ -3,7 +3,6 @@ package dev.muster.manager.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Dependency;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
@@ -15,8 +14,6 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
-import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -277,21 +274,6 @@ class PreStartScenarioTest {
         assertThat(runs).hasSize(2);
         assertThat(List.of(old, lastRun())).extracting(Task::getNodeId).containsOnly(home);
         assertThat(lastRun().getNetworksList()).isEmpty();
-    }
-
-    @Test
-    void olderAgentsAndManagersGetNoStep() {
-        for (var id : cluster.state().nodes().keySet()) {
-            cluster.node(
-                    id,
-                    node -> node.setDescription(
-                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT)));
-        }
-        deployed(Specs.replicated("web", 1));
-        release("v2", Duration.ofMinutes(11), "migrates");
-        assertThat(message()).contains("it did not start within 10m0s", "a hook needs a newer Muster");
-        var change = new ChangeSetBuilder(cluster.now(), "test").update(cluster.service("web"));
-        assertThat(FeatureLevels.needed(change.build())).isEqualTo(FeatureLevel.V0_1_0);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static dev.muster.manager.simulation.Web.A_WHILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Network;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
@@ -232,20 +231,6 @@ class PreparedUpdateScenarioTest {
         cluster.run(A_WHILE);
         web.change(spec -> Specs.image(spec, "v2"));
         assertThat(web.images()).hasSize(most).hasSizeBetween(2, 14).containsOnly("v2");
-    }
-
-    @Test
-    void anAgentThatCannotShareHostPortsStopsTheOldTaskFirst() {
-        for (var id : List.of("node1", "node2", "node3")) {
-            cluster.node(
-                    id,
-                    node -> node.setDescription(
-                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT)));
-        }
-        cluster.create(hostPort(Specs.replicated("web", 1), 80));
-        cluster.run(A_WHILE);
-        web.change(spec -> Specs.image(spec, "stuck"));
-        assertThat(web.running()).isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
@@ -117,44 +116,6 @@ class DiskFaultsTest extends DiskScenario {
         assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceOrThrow(VOLUME))
                 .startsWith("volume shop_data has outdated data")
                 .doesNotContain("muster");
-    }
-
-    @Test
-    void aHomeThatReturnsWithAnEarlierVersionStartsNothingUnchecked() {
-        var home = deploy(database("10s"));
-        faults.snapshot();
-        pass(30);
-        runs(home, FeatureLevel.V0_2_0);
-        faults.oldDisk(home);
-        pass(60);
-        assertThat(cluster.task("db").getNodeId()).isEmpty();
-        assertThat(advice().ways().getFirst().text()).startsWith("upgrade " + home.node);
-
-        runs(home, FeatureLevel.CURRENT);
-        home.connect();
-        assertRunsAfterAdvice(1);
-    }
-
-    @Test
-    void nothingWaitsForAStandbyNodeThatReturnsWithAnEarlierVersion() {
-        var home = deploy(database("10s"));
-        var standby = standby();
-        runs(standby, FeatureLevel.V0_2_0);
-        standby.frozen = true;
-        standby.connect();
-
-        home.boot(home.disk);
-        pass(60);
-
-        assertThat(TaskStates.runs(cluster.task("db"))).isTrue();
-        assertThat(cluster.state().volumeIndex().reportedBy(standby.node)).isEmpty();
-    }
-
-    private void runs(SimulatedHost host, int level) {
-        host.disconnect();
-        simulation.node(
-                host.node,
-                node -> node.setDescription(node.getDescription().toBuilder().setFeatureLevel(level)));
     }
 
     @Test

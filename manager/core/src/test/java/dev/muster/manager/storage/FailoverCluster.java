@@ -1,7 +1,6 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GuardReport;
 import dev.muster.api.LeaseReport;
 import dev.muster.api.Names;
@@ -44,7 +43,6 @@ public final class FailoverCluster {
         var ids = List.copyOf(state().nodes().keySet());
         for (int i = 0; i < ids.size(); i++) {
             var node = state().node(ids.get(i)).orElseThrow().toBuilder();
-            node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_3_0);
             node.getStatusBuilder().setAddress("192.168.0." + (i + 1));
             node.getSpecBuilder()
                     .setAvailability(

@@ -12,7 +12,6 @@ import dev.muster.api.CsiReport;
 import dev.muster.api.CsiWork;
 import dev.muster.api.Driver;
 import dev.muster.api.Failover;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GuardReport;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
@@ -249,7 +248,6 @@ class LostHomeTest {
         // The workers witness for each other. A third one takes that over.
         var extra = Specs.node("node6");
         extra.getStatusBuilder().setState(NodeState.NODE_READY).setAddress("192.168.0.6");
-        extra.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_3_0);
         nodes.simulation.put(extra.build());
         for (var task : List.of(first, second)) {
             nodes.simulation.availability(task.getNodeId(), Availability.AVAILABILITY_PAUSE);

@@ -2,7 +2,6 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
@@ -102,10 +101,6 @@ final class SimulatedDisks {
     SimulatedDisks(StorageCluster cluster) {
         this.cluster = cluster;
         for (var id : cluster.state().nodes().keySet()) {
-            cluster.simulation.node(
-                    id,
-                    node -> node.setDescription(
-                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.CURRENT)));
             hosts.add(new SimulatedHost(cluster, id, new SimulatedDisk()));
         }
         cluster.simulation

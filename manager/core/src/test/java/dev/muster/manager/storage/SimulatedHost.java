@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageReport;
@@ -160,8 +159,7 @@ final class SimulatedHost {
 
     /** As the worker's {@code VolumeReporter} does. */
     void report() {
-        var description = simulation.state().node(node).orElseThrow().getDescription();
-        if (isLate() || description.getFeatureLevel() < FeatureLevel.V0_3_0) {
+        if (isLate()) {
             return;
         }
         var status = VolumeListStatus.newBuilder()

@@ -27,7 +27,7 @@ final class AutoscaleCost {
         services = plain.tasks().size() / 100;
         var builder = new ClusterStateBuilder(plain);
         builder.put(plain.cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_1_0)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build());
         for (int i = 0; i < services; i++) {
             var service = plain.service(LargeCluster.name(i)).orElseThrow().toBuilder();

@@ -2,6 +2,7 @@ package dev.muster.manager.simulation.scale;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -26,7 +27,10 @@ public final class FilledCluster {
     public static ClusterState of(int nodes, int tasks) {
         var random = new SplittableRandom(1);
         var builder = new ClusterStateBuilder();
-        builder.put(Cluster.newBuilder().setId("cluster").setFeatureLevel(1).build());
+        builder.put(Cluster.newBuilder()
+                .setId("cluster")
+                .setFeatureLevel(FeatureLevel.CURRENT)
+                .build());
         for (int i = 0; i < nodes; i++) {
             var node = Specs.node("n" + i);
             node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", "z" + i % 5);

@@ -41,7 +41,7 @@ final class ScheduleCost {
         var state = LargeCluster.of(NODES, 0);
         var builder = new ClusterStateBuilder(state);
         builder.put(state.cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_1_0)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build());
         for (int i = 0; i <= others; i++) {
             builder.put(LargeCluster.service(

@@ -120,10 +120,6 @@ class RejoinedHostTest {
         lose(Map.of("muster.backup", "@yearly"), Map.of("muster.backup", "@yearly"));
         cluster.simulation.removeNode(home);
         joinAgain(List.of());
-        cluster.simulation.node(
-                "again",
-                node -> node.setDescription(node.getDescription().toBuilder()
-                        .setFeatureLevel(cluster.state().featureLevel())));
         cluster.calls.restore(RestoreVolumeRequest.newBuilder()
                 .setName("files")
                 .setNode("again")
