@@ -3,7 +3,6 @@ package dev.muster.net.bridge;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.LocalAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.Subnet;
 import java.math.BigInteger;
 import java.util.HashSet;
@@ -31,12 +30,9 @@ public record BridgeAddresses(BridgeNetwork network, List<BridgeEndpoint> others
         }
 
         static Span all(String subnet) {
-            var v4 = Subnet.parse(subnet).orElse(null);
-            if (v4 != null) {
-                return new Span(BigInteger.valueOf(v4.first()), BigInteger.valueOf(v4.last()), v4.prefixBits());
-            }
-            var v6 = Ipv6Subnet.parse(subnet).orElseThrow();
-            return new Span(v6.first(), v6.first().add(v6.size()).subtract(BigInteger.ONE), v6.prefixBits());
+            var parsed = Subnet.parseAny(subnet).orElseThrow();
+            var first = parsed.firstNumber();
+            return new Span(first, first.add(parsed.addressCount()).subtract(BigInteger.ONE), parsed.prefixBits());
         }
 
         /** The addresses that are given to containers that ask for none. */
@@ -124,11 +120,11 @@ public record BridgeAddresses(BridgeNetwork network, List<BridgeEndpoint> others
     /** Empty for an address of the other version. */
     private static Optional<BigInteger> number(String text, boolean ipv6) {
         return ipv6
-                ? Ipv6Subnet.address(text.replaceFirst("/.*", ""))
+                ? Subnet.address6(text.replaceFirst("/.*", ""))
                 : Subnet.address(text).map(BigInteger::valueOf);
     }
 
     private static String text(BigInteger address, Span span, boolean ipv6) {
-        return (ipv6 ? Ipv6Subnet.text(address) : Subnet.text(address.longValue())) + "/" + span.prefixBits;
+        return (ipv6 ? Subnet.text(address) : Subnet.text(address.longValue())) + "/" + span.prefixBits;
     }
 }

@@ -1,7 +1,7 @@
 package dev.muster.net.bridge;
 
 import dev.muster.api.LocalAttachment;
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
@@ -19,7 +19,7 @@ public record BridgeEndpoint(LocalAttachment attachment) {
     }
 
     public Optional<BigInteger> address6() {
-        return Ipv6Subnet.address(attachment.getAddress6().replaceFirst("/.*", ""));
+        return Subnet.address6(attachment.getAddress6().replaceFirst("/.*", ""));
     }
 
     public Mac mac() {

@@ -1,7 +1,7 @@
 package dev.muster.net.bridge;
 
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkDriver;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.link.Addresses;
 import dev.muster.net.link.DerivedIpv6Requests;
 import dev.muster.net.link.Errno;
@@ -89,7 +89,7 @@ public record BridgeLinks(NetworkNamespace host, NetlinkSocket socket, String pr
         }
         network.subnet6()
                 .ifPresent(subnet -> requests.add(Ipv6Requests.address(
-                        index, Ipv6Subnet.octets(network.gateway6().orElseThrow()), subnet.prefixBits())));
+                        index, Subnet.octets(network.gateway6().orElseThrow()), subnet.prefixBits())));
         socket.execute(requests);
         return present.isEmpty();
     }

@@ -3,7 +3,6 @@ package dev.muster.net.bridge;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.network.NetworkFeatures;
 import dev.muster.api.network.Subnet;
@@ -86,11 +85,11 @@ public record BridgeNetwork(Network network) {
                 .toList();
     }
 
-    public Optional<Ipv6Subnet> subnet6() {
-        return configs(true).stream().findFirst().flatMap(config -> Ipv6Subnet.parse(config.getSubnet()));
+    public Optional<Subnet> subnet6() {
+        return configs(true).stream().findFirst().flatMap(config -> Subnet.parse6(config.getSubnet()));
     }
 
     public Optional<BigInteger> gateway6() {
-        return configs(true).stream().findFirst().flatMap(config -> Ipv6Subnet.address(config.getGateway()));
+        return configs(true).stream().findFirst().flatMap(config -> Subnet.address6(config.getGateway()));
     }
 }

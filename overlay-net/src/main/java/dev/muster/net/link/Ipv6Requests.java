@@ -4,7 +4,7 @@ import static dev.muster.net.link.NetlinkRequest.Family.INET6;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.host.Sleep;
 import dev.muster.net.plan.Mac;
 import java.nio.ByteBuffer;
@@ -123,7 +123,7 @@ public final class Ipv6Requests {
     /** The link-local address that belongs to a hardware address (RFC 4291). Neighbour discovery needs one. */
     public static NetlinkRequest linkLocal(int index, Mac mac) {
         var octets = mac.octets();
-        var address = ByteBuffer.allocate(Ipv6Subnet.ADDRESS_BYTES)
+        var address = ByteBuffer.allocate(Subnet.IPV6_BYTES)
                 .putLong(0xfe80L << 48)
                 .put((byte) (octets[0] ^ 2))
                 .put(octets, 1, 2)

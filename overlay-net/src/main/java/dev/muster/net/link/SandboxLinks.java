@@ -1,6 +1,5 @@
 package dev.muster.net.link;
 
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.Subnet;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
@@ -121,7 +120,7 @@ public final class SandboxLinks {
         withIpv6.add(link.index);
         Sysctl.write("ipv6/conf/" + name(link.position) + "/ndisc_notify", 1);
         requests.add(Ipv6Requests.linkLocal(link.index, mac));
-        requests.add(Ipv6Requests.address(link.index, Ipv6Subnet.octets(address), prefixBits));
+        requests.add(Ipv6Requests.address(link.index, Subnet.octets(address), prefixBits));
     }
 
     /** Adds the link-local addresses that the user has named. */
@@ -152,7 +151,7 @@ public final class SandboxLinks {
     }
 
     public void defaultRoute(Link link, BigInteger gateway) {
-        requests.add(Routes.replaceDefaultRoute6(link.index, Ipv6Subnet.octets(gateway)));
+        requests.add(Routes.replaceDefaultRoute6(link.index, Subnet.octets(gateway)));
     }
 
     /** Sends the packets for the link's own subnet to the gateway too. The routes to its two halves take precedence. */

@@ -1,7 +1,6 @@
 package dev.muster.net.plan;
 
-import dev.muster.api.network.Ipv6Subnet;
-import java.math.BigInteger;
+import dev.muster.api.network.Subnet;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 
@@ -25,7 +24,6 @@ public record Destination(InetAddress first, int prefixBits, boolean throughGate
     }
 
     public String text() {
-        return (ipv6() ? Ipv6Subnet.text(new BigInteger(1, first.getAddress())) : first.getHostAddress()) + "/"
-                + prefixBits;
+        return Subnet.around(first, prefixBits).toString();
     }
 }

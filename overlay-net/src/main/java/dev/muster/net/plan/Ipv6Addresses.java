@@ -1,7 +1,7 @@
 package dev.muster.net.plan;
 
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
@@ -22,21 +22,21 @@ public record Ipv6Addresses(DualStack stack, Map<Ipv4, BigInteger> chosen) {
 
     /** The network's own address. */
     public byte[] prefix() {
-        return Ipv6Subnet.octets(stack.subnet().first());
+        return Subnet.octets(stack.subnet().firstNumber());
     }
 
     /** The IPv6 address that belongs to an IPv4 address, which must be in the network. */
     public byte[] octets(Ipv4 address) {
-        return Ipv6Subnet.octets(number(address));
+        return Subnet.octets(number(address));
     }
 
     /** The result of {@link #octets}, as text. */
     public String text(Ipv4 address) {
-        return Ipv6Subnet.text(number(address));
+        return Subnet.text(number(address));
     }
 
     public boolean contains(byte[] octets) {
-        return stack.subnet().contains(new BigInteger(1, octets));
+        return stack.subnet().contains(new Subnet(new BigInteger(1, octets), Subnet.IPV6_BYTES * Byte.SIZE));
     }
 
     /** Empty if no IPv4 address of the network belongs to this one. */

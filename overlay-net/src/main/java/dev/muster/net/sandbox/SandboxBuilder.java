@@ -1,6 +1,6 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
@@ -322,7 +322,7 @@ public final class SandboxBuilder {
         var gateway = record.gateway();
         if (gateway.isPresent() && direct && !record.hostPorts().isEmpty()) {
             var ipv4 = gateway.get().address().address();
-            gateway.get().address6().ifPresent(own -> run(record, SandboxTable.ownIpv6(ipv4, Ipv6Subnet.text(own))));
+            gateway.get().address6().ifPresent(own -> run(record, SandboxTable.ownIpv6(ipv4, Subnet.text(own))));
         }
         configure(record, links -> {
             if (byMesh) {

@@ -1,6 +1,6 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.api.text.LetterCase;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
@@ -116,7 +116,7 @@ final class SandboxDescription {
         }
         for (var endpoint : spec.bridges()) {
             lines.add(endpoint.address().address() + "\t" + spec.hostname());
-            endpoint.address6().ifPresent(address -> lines.add(Ipv6Subnet.text(address) + "\t" + spec.hostname()));
+            endpoint.address6().ifPresent(address -> lines.add(Subnet.text(address) + "\t" + spec.hostname()));
         }
         return lines;
     }

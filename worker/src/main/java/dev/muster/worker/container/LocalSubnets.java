@@ -5,7 +5,6 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.api.network.Subnet;
@@ -50,7 +49,7 @@ record LocalSubnets(List<Network> others, HostRoutes routes, List<AddressPool> p
                     .shiftLeft(Long.SIZE - Byte.SIZE)
                     .or(BigInteger.valueOf(random.nextLong() >>> Byte.SIZE));
             configs.add(IpamConfig.newBuilder()
-                    .setSubnet(new Ipv6Subnet(prefix.shiftLeft(Long.SIZE), Long.SIZE).toString())
+                    .setSubnet(new Subnet(prefix.shiftLeft(Long.SIZE), Long.SIZE).toString())
                     .build());
         }
         return LocalNetworks.withGateways(
@@ -93,12 +92,9 @@ record LocalSubnets(List<Network> others, HostRoutes routes, List<AddressPool> p
     }
 
     private static boolean overlap(String one, String other) {
-        return Subnet.parse(one)
-                        .flatMap(first -> Subnet.parse(other).filter(first::overlaps))
-                        .isPresent()
-                || Ipv6Subnet.parse(one)
-                        .flatMap(first -> Ipv6Subnet.parse(other).filter(first::overlaps))
-                        .isPresent();
+        return Subnet.parseAny(one)
+                .flatMap(first -> Subnet.parseAny(other).filter(first::overlaps))
+                .isPresent();
     }
 
     /** Clients look for the first words. */

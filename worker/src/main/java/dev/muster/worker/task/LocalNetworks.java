@@ -9,7 +9,6 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.check.LocalNetworkCheck;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.api.container.ContainerLink;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.network.PredefinedNetwork;
 import dev.muster.api.network.Subnet;
@@ -93,9 +92,9 @@ public final class LocalNetworks {
             if (config.getGateway().isEmpty()) {
                 Subnet.parse(config.getSubnet())
                         .ifPresent(subnet -> config.setGateway(Subnet.text(subnet.first() + 1)));
-                Ipv6Subnet.parse(config.getSubnet())
-                        .ifPresent(subnet ->
-                                config.setGateway(Ipv6Subnet.text(subnet.first().add(BigInteger.ONE))));
+                Subnet.parse6(config.getSubnet())
+                        .ifPresent(subnet -> config.setGateway(
+                                Subnet.text(subnet.firstNumber().add(BigInteger.ONE))));
             }
         }
         return filled.build();

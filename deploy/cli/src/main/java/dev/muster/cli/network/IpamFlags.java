@@ -3,6 +3,7 @@ package dev.muster.cli.network;
 import dev.muster.api.Driver;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.network.Subnet;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.value.Pairs;
@@ -56,10 +57,10 @@ final class IpamFlags {
 
     private static Map<String, IpamConfig.Builder> subnets(List<String> texts) {
         Map<String, IpamConfig.Builder> subnets = new LinkedHashMap<>();
-        List<Cidr> before = new ArrayList<>();
+        List<Subnet> before = new ArrayList<>();
         for (String text : texts) {
-            Cidr subnet = Cidr.parse(text);
-            if (before.stream().anyMatch(other -> other.contains(subnet) || subnet.contains(other))) {
+            Subnet subnet = parse(text);
+            if (before.stream().anyMatch(subnet::overlaps)) {
                 throw new CommandFailure("multiple overlapping subnet configuration is not supported");
             }
             before.add(subnet);
@@ -69,11 +70,15 @@ final class IpamFlags {
     }
 
     private static IpamConfig.Builder matching(Map<String, IpamConfig.Builder> subnets, String address, String what) {
-        Cidr wanted = Cidr.parse(address);
+        Subnet wanted = parse(address);
         return subnets.entrySet().stream()
-                .filter(subnet -> Cidr.parse(subnet.getKey()).contains(wanted))
+                .filter(subnet -> parse(subnet.getKey()).contains(wanted))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure("no matching subnet for " + what + " " + address));
+    }
+
+    private static Subnet parse(String text) {
+        return Subnet.parseAny(text).orElseThrow(() -> new CommandFailure("invalid CIDR address: " + text));
     }
 }

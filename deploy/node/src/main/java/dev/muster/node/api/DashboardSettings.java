@@ -1,9 +1,9 @@
 package dev.muster.node.api;
 
+import dev.muster.api.network.Subnet;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.GroupRoles;
-import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.DashboardOptions;
 import dev.muster.worker.image.registry.RegistrySettings;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DashboardSettings(
         Optional<CertificateFiles> certificate,
-        List<AddressRange> proxies,
+        List<Subnet> proxies,
         Optional<Supplier<String>> proxySecret,
         Optional<OpenId.Settings> provider,
         GroupRoles roles) {
@@ -73,8 +73,8 @@ record DashboardSettings(
         }
     }
 
-    private static AddressRange range(String text) {
-        return AddressRange.parse(text)
+    private static Subnet range(String text) {
+        return Subnet.parseAny(text)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--dashboard-proxy " + text + ": expected an address, or a range such as 192.0.2.0/28"));
     }

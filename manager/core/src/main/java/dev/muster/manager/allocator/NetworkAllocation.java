@@ -8,7 +8,6 @@ import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Timestamps;
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkFeatures;
 import dev.muster.api.network.NetworkMtu;
 import dev.muster.api.network.Subnet;
@@ -51,7 +50,7 @@ final class NetworkAllocation {
     private final String origin;
     private final SubnetPool subnets;
     private final Optional<SmallestLink> link;
-    private final List<Ipv6Subnet> subnets6 = new ArrayList<>();
+    private final List<Subnet> subnets6 = new ArrayList<>();
     private final Set<Integer> vnis = new HashSet<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
     private int vniCursor;
@@ -67,7 +66,7 @@ final class NetworkAllocation {
         this.vniCursor = state.cluster().map(Cluster::getVniCursor).orElse(0);
         for (var network : state.networks().values()) {
             vnis.add(network.getVni());
-            Ipv6Subnet.parse(network.getSubnet6()).ifPresent(subnets6::add);
+            Subnet.parse6(network.getSubnet6()).ifPresent(subnets6::add);
             if (network.getVni() != 0) {
                 network.getIpam()
                         .getConfigsList()
@@ -153,7 +152,7 @@ final class NetworkAllocation {
                         .setVni(vni)
                         .setMtu(link.map(smallest -> NetworkMtu.of(network.getSpec(), smallest.mtu()))
                                 .orElse(0))
-                        .setSubnet6(subnet6.map(Ipv6Subnet::toString).orElse(""))
+                        .setSubnet6(subnet6.map(Subnet::toString).orElse(""))
                         .setIpam(Ipam.newBuilder()
                                 .setDriver(network.getSpec().getIpam().getDriver())
                                 .addAllConfigs(configs))
@@ -174,7 +173,7 @@ final class NetworkAllocation {
     }
 
     /** The IPv6 subnet that the spec names, or else a free one. */
-    private Optional<Ipv6Subnet> subnet6(Network network, int vni) {
+    private Optional<Subnet> subnet6(Network network, int vni) {
         if (!network.getSpec().getIpv6()) {
             return Optional.empty();
         }
@@ -182,7 +181,7 @@ final class NetworkAllocation {
         return DualStack.named(network.getSpec()).or(() -> Ipv6Subnets.choose(clusterId, vni, subnets6));
     }
 
-    private Optional<String> problem6(Optional<Ipv6Subnet> subnet, List<IpamConfig> configs) {
+    private Optional<String> problem6(Optional<Subnet> subnet, List<IpamConfig> configs) {
         if (subnet.isEmpty()) {
             return Optional.of("no free IPv6 subnet in the cluster's prefix; remove networks or specify a subnet");
         }

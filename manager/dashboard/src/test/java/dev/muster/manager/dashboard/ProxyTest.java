@@ -5,10 +5,10 @@ import static dev.muster.manager.dashboard.Managers.getPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.dashboard.session.TrustedProxy;
-import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ class ProxyTest {
 
     private static TrustedProxy proxy(String range, Optional<Supplier<String>> secret, boolean proven) {
         return new TrustedProxy(
-                List.of(AddressRange.parse(range).orElseThrow()), secret, () -> proven, ROLES, "172.18.0.0/16");
+                List.of(Subnet.parseAny(range).orElseThrow()), secret, () -> proven, ROLES, "172.18.0.0/16");
     }
 
     private Dashboard behind(TrustedProxy proxy) {

@@ -1,7 +1,6 @@
 package dev.muster.api.check;
 
 import dev.muster.api.AddressSpec;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.Subnet;
 import dev.muster.api.text.ShownText;
 import java.math.BigInteger;
@@ -67,7 +66,7 @@ public final class AddressSyntax {
     /** Empty unless the text is an address in a spelling that all programs read alike. */
     public static Optional<InetAddress> literal(String text) {
         boolean valid = isIpv6(text)
-                ? Ipv6Subnet.address(text).isPresent()
+                ? Subnet.address6(text).isPresent()
                 : Subnet.address(text).map(Subnet::text).equals(Optional.of(text));
         return valid ? Optional.of(InetAddress.ofLiteral(text)) : Optional.empty();
     }
@@ -76,7 +75,7 @@ public final class AddressSyntax {
     public static String text(InetAddress address) {
         return address instanceof Inet4Address
                 ? address.getHostAddress()
-                : Ipv6Subnet.text(new BigInteger(1, address.getAddress()));
+                : Subnet.text(new BigInteger(1, address.getAddress()));
     }
 
     public static boolean isIpv6(String address) {

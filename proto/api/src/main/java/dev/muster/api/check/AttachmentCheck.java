@@ -1,7 +1,6 @@
 package dev.muster.api.check;
 
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.Subnet;
 import java.net.InetAddress;
 import java.util.Map;
@@ -35,7 +34,7 @@ public final class AttachmentCheck {
                         invalid(
                                 "--ip6",
                                 Stream.of(config.getIpv6Address()),
-                                text -> Ipv6Subnet.address(text).isPresent()),
+                                text -> Subnet.address6(text).isPresent()),
                         invalid("--mac-address", Stream.of(config.getMacAddress()), MAC.asMatchPredicate()),
                         invalid("--link", config.getLinksList().stream(), LINK.asMatchPredicate()),
                         invalid(
@@ -56,7 +55,7 @@ public final class AttachmentCheck {
     }
 
     private static boolean isLinkLocal(String text) {
-        return (isIpv4(text) || Ipv6Subnet.address(text).isPresent())
+        return (isIpv4(text) || Subnet.address6(text).isPresent())
                 && InetAddress.ofLiteral(text).isLinkLocalAddress();
     }
 

@@ -3,7 +3,6 @@ package dev.muster.api.check;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.NetworkFeatures;
 import dev.muster.api.network.Subnet;
 import java.math.BigInteger;
@@ -14,10 +13,10 @@ import java.util.stream.Stream;
 /** Checks the IPv6 part of a network's spec. Its driver options have been checked before. Pure. */
 final class Ipv6SpecCheck {
     /** Global and unique local addresses (RFC 4291, RFC 4193). */
-    private static final List<Ipv6Subnet> USABLE = List.of(subnet("2000::/3"), subnet("fc00::/7"));
+    private static final List<Subnet> USABLE = List.of(subnet("2000::/3"), subnet("fc00::/7"));
 
     /** Nodes use these between a host and the containers behind its published ports. */
-    private static final Ipv6Subnet PUBLISHED_PORTS = subnet(DualStack.PUBLISHED_PORTS_PREFIX + "/96");
+    private static final Subnet PUBLISHED_PORTS = subnet(DualStack.PUBLISHED_PORTS_PREFIX + "/96");
 
     private Ipv6SpecCheck() {}
 
@@ -30,18 +29,16 @@ final class Ipv6SpecCheck {
     static void checkLocal(NetworkSpec spec) {
         named(spec).ifPresent(config -> {
             var subnet = subnetOf(config);
-            if (subnet.size().bitLength() <= 2) {
+            if (subnet.addressCount().bitLength() <= 2) {
                 throw invalid("subnet " + subnet + " has no addresses for containers");
             }
             if (!config.getRange().isEmpty()
-                    && Ipv6Subnet.parse(config.getRange())
-                            .filter(subnet::contains)
-                            .isEmpty()) {
+                    && Subnet.parse6(config.getRange()).filter(subnet::contains).isEmpty()) {
                 throw invalid("subnet " + subnet + " does not contain range " + config.getRange());
             }
             Stream.concat(Stream.of(config.getGateway()), config.getAuxiliaryMap().values().stream())
-                    .filter(text -> !text.isEmpty()
-                            && Ipv6Subnet.address(text).filter(subnet::contains).isEmpty())
+                    .filter(text ->
+                            !text.isEmpty() && (Subnet.address6(text).isEmpty() || !subnet.containsAddress(text)))
                     .findFirst()
                     .ifPresent(text -> {
                         throw invalid("subnet " + subnet + " does not contain " + text);
@@ -75,10 +72,10 @@ final class Ipv6SpecCheck {
         return configs.stream().findFirst();
     }
 
-    private static Ipv6Subnet subnetOf(IpamConfig config) {
+    private static Subnet subnetOf(IpamConfig config) {
         var text = config.getSubnet();
-        var subnet = Ipv6Subnet.parse(text).orElseThrow(() -> invalid("invalid subnet " + text));
-        if (!Ipv6Subnet.address(text.substring(0, text.indexOf('/'))).equals(Optional.of(subnet.first()))) {
+        var subnet = Subnet.parse6(text).orElseThrow(() -> invalid("invalid subnet " + text));
+        if (!Subnet.address6(text.substring(0, text.indexOf('/'))).equals(Optional.of(subnet.firstNumber()))) {
             throw invalid("invalid subnet " + text + ": it should be " + subnet);
         }
         if (USABLE.stream().noneMatch(usable -> usable.contains(subnet))) {
@@ -91,7 +88,7 @@ final class Ipv6SpecCheck {
         return subnet;
     }
 
-    private static void derived(NetworkSpec spec, IpamConfig config, Ipv6Subnet subnet) {
+    private static void derived(NetworkSpec spec, IpamConfig config, Subnet subnet) {
         if (!config.getRange().isEmpty() || config.getAuxiliaryCount() > 0) {
             throw invalid(
                     "IPv6 addresses are derived from the IPv4 addresses: specify ranges and auxiliary addresses for"
@@ -102,11 +99,11 @@ final class Ipv6SpecCheck {
                 .ifPresent(shortage -> {
                     throw invalid(shortage);
                 });
-        var gateway = subnet.first().add(BigInteger.valueOf(gatewayPosition(spec)));
+        var gateway = subnet.firstNumber().add(BigInteger.valueOf(gatewayPosition(spec)));
         if (!config.getGateway().isEmpty()
-                && !Ipv6Subnet.address(config.getGateway()).equals(Optional.of(gateway))) {
-            throw invalid("the IPv6 gateway is derived from the IPv4 gateway: it is " + Ipv6Subnet.text(gateway)
-                    + ", not " + config.getGateway());
+                && !Subnet.address6(config.getGateway()).equals(Optional.of(gateway))) {
+            throw invalid("the IPv6 gateway is derived from the IPv4 gateway: it is " + Subnet.text(gateway) + ", not "
+                    + config.getGateway());
         }
     }
 
@@ -124,8 +121,8 @@ final class Ipv6SpecCheck {
         return 1;
     }
 
-    private static Ipv6Subnet subnet(String text) {
-        return Ipv6Subnet.parse(text).orElseThrow();
+    private static Subnet subnet(String text) {
+        return Subnet.parse6(text).orElseThrow();
     }
 
     private static SpecFailure invalid(String problem) {

@@ -4,7 +4,6 @@ import static dev.muster.api.label.ValueType.invalid;
 
 import dev.muster.api.Durations;
 import dev.muster.api.Route;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.RouteSyntax;
 import dev.muster.api.network.Subnet;
 import dev.muster.api.text.LetterCase;
@@ -124,8 +123,8 @@ public final class RouteSpec {
     public static String subnet(String text) {
         var whole = text.contains("/") ? text : text + (text.contains(":") ? "/128" : "/32");
         return Subnet.parse(whole)
+                .or(() -> Subnet.parse6(whole))
                 .map(Subnet::toString)
-                .or(() -> Ipv6Subnet.parse(whole).map(Ipv6Subnet::toString))
                 .orElseThrow(() -> invalid("subnet", text, "use a subnet such as 10.0.0.0/8 or 2001:db8::/32"));
     }
 

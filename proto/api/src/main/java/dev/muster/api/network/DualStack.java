@@ -12,7 +12,7 @@ import java.util.Optional;
  * 10.0.1.0/24 has fd00::5 in fd00::/64. Several IPv4 subnets are counted one after the other. So IPv6 addresses need no
  * allocation, and every node can derive them. Pure.
  */
-public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
+public record DualStack(List<Subnet> ipv4, Subnet subnet) {
     /** IPv6 does not work with less (RFC 8200). */
     public static final int SMALLEST_MTU = 1280;
 
@@ -21,7 +21,7 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
 
     /** Empty if the network has no IPv6 subnet. */
     public static Optional<DualStack> of(Network network) {
-        return Ipv6Subnet.parse(network.getSubnet6())
+        return Subnet.parse6(network.getSubnet6())
                 .map(subnet -> new DualStack(subnets(network.getIpam().getConfigsList()), subnet));
     }
 
@@ -37,9 +37,9 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
     }
 
     /** The IPv6 subnet that a spec names, if any. */
-    public static Optional<Ipv6Subnet> named(NetworkSpec spec) {
+    public static Optional<Subnet> named(NetworkSpec spec) {
         return spec.getIpam().getConfigsList().stream()
-                .flatMap(config -> Ipv6Subnet.parse(config.getSubnet()).stream())
+                .flatMap(config -> Subnet.parse6(config.getSubnet()).stream())
                 .findFirst();
     }
 
@@ -52,7 +52,7 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
         var address = Subnet.address(ipv4Address).flatMap(stack.get()::ipv6);
         return address.isEmpty()
                 ? ""
-                : Ipv6Subnet.text(address.get()) + "/" + stack.get().subnet.prefixBits();
+                : Subnet.text(address.get()) + "/" + stack.get().subnet.prefixBits();
     }
 
     /** The counterpart of the first IPv4 gateway; "" if the network has no IPv6. */
@@ -66,7 +66,7 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
     /** Why the IPv6 subnet is too small; empty if it is not. */
     public Optional<String> shortage() {
         long needed = ipv4.stream().mapToLong(Subnet::size).sum();
-        return subnet.size().compareTo(BigInteger.valueOf(needed)) >= 0
+        return subnet.addressCount().compareTo(BigInteger.valueOf(needed)) >= 0
                 ? Optional.empty()
                 : Optional.of("subnet " + subnet + " is too small: it needs one address for each of the network's "
                         + needed + " IPv4 addresses");
@@ -74,12 +74,13 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
 
     /** Empty if the address is not in the network. */
     public Optional<BigInteger> ipv6(long address) {
-        return Subnet.position(ipv4, address).map(position -> subnet.first().add(BigInteger.valueOf(position)));
+        return Subnet.position(ipv4, address)
+                .map(position -> subnet.firstNumber().add(BigInteger.valueOf(position)));
     }
 
     /** The reverse of {@link #ipv6}. */
     public Optional<Long> ipv4(BigInteger address) {
-        var position = address.subtract(subnet.first());
+        var position = address.subtract(subnet.firstNumber());
         if (position.signum() < 0 || position.bitLength() > Integer.SIZE) {
             return Optional.empty();
         }

@@ -48,7 +48,7 @@ public final class RouteSyntax {
 
     public static boolean isSubnet(String text) {
         return matches(SUBNET, text)
-                && (Subnet.parse(text).isPresent() || Ipv6Subnet.parse(text).isPresent());
+                && (Subnet.parse(text).isPresent() || Subnet.parse6(text).isPresent());
     }
 
     public static boolean isUser(String text) {

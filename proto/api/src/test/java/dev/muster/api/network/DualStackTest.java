@@ -21,7 +21,7 @@ class DualStackTest {
         "2001:db8:0:0:1:0:0:1/128, 2001:db8::1:0:0:1/128"
     })
     void subnetsAreWrittenInTheirShortestForm(String given, String written) {
-        assertThat(Ipv6Subnet.parse(given).orElseThrow()).hasToString(written);
+        assertThat(Subnet.parse6(given).orElseThrow()).hasToString(written);
     }
 
     @ParameterizedTest
@@ -38,7 +38,7 @@ class DualStackTest {
                 "fd00:::/64"
             })
     void anythingElseIsNoSubnet(String text) {
-        assertThat(Ipv6Subnet.parse(text)).isEmpty();
+        assertThat(Subnet.parse6(text)).isEmpty();
     }
 
     @Test
@@ -49,8 +49,8 @@ class DualStackTest {
             for (int group = 1; group < 8; group++) {
                 address = address.shiftLeft(16).add(BigInteger.valueOf(random.nextLong(2) * random.nextLong(65536)));
             }
-            assertThat(Ipv6Subnet.address(Ipv6Subnet.text(address))).contains(address);
-            assertThat(new BigInteger(1, Ipv6Subnet.octets(address))).isEqualTo(address);
+            assertThat(Subnet.address6(Subnet.text(address))).contains(address);
+            assertThat(new BigInteger(1, Subnet.octets(address))).isEqualTo(address);
         }
     }
 
@@ -65,9 +65,9 @@ class DualStackTest {
         assertThat(DualStack.gateway(network.build())).isEqualTo("fd00:1::fe");
 
         var stack = DualStack.of(network.build()).orElseThrow();
-        assertThat(Ipv6Subnet.address("fd00:1::102").flatMap(stack::ipv4)).isEqualTo(Subnet.address("10.0.1.2"));
-        assertThat(Ipv6Subnet.address("fd00:1::110").flatMap(stack::ipv4)).isEmpty();
-        assertThat(Ipv6Subnet.address("fd00:1:0:0:1::5").flatMap(stack::ipv4)).isEmpty();
-        assertThat(Ipv6Subnet.address("fd00::5").flatMap(stack::ipv4)).isEmpty();
+        assertThat(Subnet.address6("fd00:1::102").flatMap(stack::ipv4)).isEqualTo(Subnet.address("10.0.1.2"));
+        assertThat(Subnet.address6("fd00:1::110").flatMap(stack::ipv4)).isEmpty();
+        assertThat(Subnet.address6("fd00:1:0:0:1::5").flatMap(stack::ipv4)).isEmpty();
+        assertThat(Subnet.address6("fd00::5").flatMap(stack::ipv4)).isEmpty();
     }
 }

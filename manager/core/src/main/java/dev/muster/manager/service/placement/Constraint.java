@@ -4,6 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.api.image.Architectures;
+import dev.muster.api.network.Subnet;
 import dev.muster.api.text.LetterCase;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,8 +34,8 @@ public record Constraint(String key, boolean wantsEqual, String value) {
 
     public boolean matches(Node node) {
         if (key.equalsIgnoreCase("node.ip")) {
-            return AddressRange.parse(value)
-                    .map(range -> range.contains(node.getStatus().getAddress()) == wantsEqual)
+            return Subnet.parseAny(value)
+                    .map(range -> range.containsAddress(node.getStatus().getAddress()) == wantsEqual)
                     .orElse(false);
         }
         return found(node).map(this::compare).orElse(false);

@@ -1,7 +1,6 @@
 package dev.muster.manager.service.placement;
 
 import dev.muster.api.Node;
-import dev.muster.api.network.Ipv6Subnet;
 import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -46,13 +45,10 @@ public final class HostNetworks {
 
     /** A message for users that names a node whose subnet overlaps the chosen one, in either version of IP. */
     public static Optional<String> overlap(ClusterState state, String subnet) {
-        var ipv4 = Subnet.parse(subnet);
-        var ipv6 = Ipv6Subnet.parse(subnet);
+        var chosen = Subnet.parseAny(subnet);
         Predicate<String> overlaps =
-                own -> ipv4.flatMap(chosen -> Subnet.parse(own).filter(chosen::overlaps))
-                                .isPresent()
-                        || ipv6.flatMap(chosen -> Ipv6Subnet.parse(own).filter(chosen::overlaps))
-                                .isPresent();
+                own -> chosen.flatMap(one -> Subnet.parseAny(own).filter(one::overlaps))
+                        .isPresent();
         return state.nodes().values().stream()
                 .flatMap(node -> node.getDescription().getNetwork().getSubnetsList().stream()
                         .filter(overlaps)

@@ -2,7 +2,7 @@ package dev.muster.manager.service.placement;
 
 import dev.muster.api.Network;
 import dev.muster.api.network.DualStack;
-import dev.muster.api.network.Ipv6Subnet;
+import dev.muster.api.network.Subnet;
 import dev.muster.manager.state.ClusterState;
 import java.math.BigInteger;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class Ipv6Subnets {
     private Ipv6Subnets() {}
 
     /** Why a new network cannot have this subnet; empty if no other network has it or asks for it. */
-    public static Optional<String> conflict(ClusterState state, Ipv6Subnet wanted) {
+    public static Optional<String> conflict(ClusterState state, Subnet wanted) {
         return state.networks().values().stream()
                 .flatMap(other -> of(other).filter(wanted::overlaps).stream()
                         .map(taken -> "subnet " + wanted + " overlaps with " + taken + " of network "
@@ -27,9 +27,9 @@ public final class Ipv6Subnets {
     }
 
     /** The subnet that a network has, or else the one that it asks for. */
-    private static Optional<Ipv6Subnet> of(Network network) {
+    private static Optional<Subnet> of(Network network) {
         return network.getSpec().getIpv6()
-                ? Ipv6Subnet.parse(network.getSubnet6()).or(() -> DualStack.named(network.getSpec()))
+                ? Subnet.parse6(network.getSubnet6()).or(() -> DualStack.named(network.getSpec()))
                 : Optional.empty();
     }
 
@@ -37,12 +37,12 @@ public final class Ipv6Subnets {
      * A free /64 of the cluster's unique local prefix (RFC 4193), which follows from the cluster's random id. The
      * search starts at the VNI, so subnets are reused as late as VNIs.
      */
-    public static Optional<Ipv6Subnet> choose(String clusterId, int vni, List<Ipv6Subnet> taken) {
+    public static Optional<Subnet> choose(String clusterId, int vni, List<Subnet> taken) {
         long globalId = clusterId.chars().asLongStream().reduce(0, (hash, letter) -> hash * 31 + letter);
         long prefix = UNIQUE_LOCAL | (globalId & 0xff_ffff_ffffL) << Short.SIZE;
         return IntStream.range(0, SUBNET_IDS)
                 .mapToObj(step -> new BigInteger(Long.toUnsignedString(prefix | (vni + step) % SUBNET_IDS)))
-                .map(start -> new Ipv6Subnet(start.shiftLeft(PREFIX_BITS), PREFIX_BITS))
+                .map(start -> new Subnet(start.shiftLeft(PREFIX_BITS), PREFIX_BITS))
                 .filter(subnet -> taken.stream().noneMatch(subnet::overlaps))
                 .findFirst();
     }

@@ -2,11 +2,11 @@ package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.network.Subnet;
 import dev.muster.api.text.ShownText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.service.placement.AddressRange;
 import dev.muster.manager.state.ClusterState;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param ownContainers the subnet in which this host's containers reach their host
  */
 public record TrustedProxy(
-        List<AddressRange> ranges,
+        List<Subnet> ranges,
         Optional<Supplier<String>> secret,
         BooleanSupplier proven,
         GroupRoles roles,
@@ -41,7 +41,7 @@ public record TrustedProxy(
 
     /** Whether a connection from this address may be from the proxy. */
     public boolean isAt(String address) {
-        return ranges.stream().anyMatch(range -> range.contains(address));
+        return ranges.stream().anyMatch(range -> range.containsAddress(address));
     }
 
     /** Whether the request comes from the proxy. Only then are its headers trusted. */
@@ -58,7 +58,7 @@ public record TrustedProxy(
         return words(exchange, "X-Forwarded-For")
                 .filter(address -> !isAt(address))
                 .reduce((_, last) -> last)
-                .filter(address -> AddressRange.parse(address).isPresent())
+                .filter(address -> Subnet.parseAny(address).isPresent())
                 .orElseGet(exchange::address);
     }
 
@@ -109,7 +109,7 @@ public record TrustedProxy(
     }
 
     private boolean overlaps(String other) {
-        return AddressRange.parse(other)
+        return Subnet.parseAny(other)
                 .filter(taken -> ranges.stream().anyMatch(range -> range.overlaps(taken)))
                 .isPresent();
     }
