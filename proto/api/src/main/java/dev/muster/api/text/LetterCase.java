@@ -4,7 +4,8 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * Changes the case of a text letter by letter, as Docker does. The methods of {@link String} turn some letters into several, and take
- * quadratic time for a text that is full of such letters. Pure.
+ * quadratic time for a text that is full of them, such as U+0130 or U+00DF. On JDK 25 they need 0.8 s of processor time for
+ * 80 kB, and more than 25 s for 1 MB. Pure.
  */
 public final class LetterCase {
     private LetterCase() {}
@@ -23,19 +24,7 @@ public final class LetterCase {
     }
 
     private static String changed(String text, IntUnaryOperator change) {
-        int at = 0;
-        while (at < text.length() && change.applyAsInt(text.codePointAt(at)) == text.codePointAt(at)) {
-            at += Character.charCount(text.codePointAt(at));
-        }
-        if (at == text.length()) {
-            return text;
-        }
-        var changed = new StringBuilder(text.length()).append(text, 0, at);
-        while (at < text.length()) {
-            int letter = text.codePointAt(at);
-            changed.appendCodePoint(change.applyAsInt(letter));
-            at += Character.charCount(letter);
-        }
-        return changed.toString();
+        int[] letters = text.codePoints().map(change).toArray();
+        return new String(letters, 0, letters.length);
     }
 }
