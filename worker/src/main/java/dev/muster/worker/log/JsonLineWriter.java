@@ -21,7 +21,7 @@ final class JsonLineWriter {
     /** The field for a line's exact bytes, needed if the line is not valid UTF-8 or ends within a character. */
     static final String RAW = "raw";
 
-    static final byte[] BEGIN = "{\"log\":\"".getBytes(UTF_8);
+    private static final byte[] BEGIN = "{\"log\":\"".getBytes(UTF_8);
 
     /** Escapes by byte value. No byte above the backslash needs one. */
     private static final byte[][] ESCAPES = IntStream.rangeClosed(0, '\\')
