@@ -1,10 +1,16 @@
 package dev.muster.stack.document;
 
+import org.yaml.snakeyaml.error.Mark;
+
 /** A place in a file. Lines and columns count from 1; 0 means that the whole file is meant. */
 public record Position(String file, int line, int column) {
 
     public static Position start(String file) {
         return new Position(file, 0, 0);
+    }
+
+    static Position of(String file, Mark mark) {
+        return new Position(file, mark.getLine() + 1, mark.getColumn() + 1);
     }
 
     /** The position after the given first part of a file. A line ends with LF, CR or both. */

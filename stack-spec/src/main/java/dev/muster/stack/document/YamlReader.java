@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -23,7 +22,9 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
@@ -77,13 +78,6 @@ public final class YamlReader {
             problems.add(Position.start(file), "the file is larger than " + MAX_CHARACTERS + " characters");
             return Optional.empty();
         }
-        OptionalInt control = Lookalikes.control(text);
-        if (control.isPresent()) {
-            Position at = Position.after(file, text.substring(0, control.getAsInt()));
-            String code = Lookalikes.code(text.codePointAt(control.getAsInt()));
-            problems.add(at, "yaml: the control character " + code, "delete it");
-            return Optional.empty();
-        }
         Lookalikes.remark(file, text, problems);
         String readable = SeparatingTabs.toSpaces(text);
         try {
@@ -91,6 +85,9 @@ public final class YamlReader {
             return root == null ? Optional.empty() : Optional.of(convert(root, ""));
         } catch (MarkedYAMLException broken) {
             problems.add(BrokenYaml.explain(file, readable, broken));
+        } catch (ReaderException broken) {
+            Position at = Position.after(file, text.substring(0, Math.max(0, text.indexOf(broken.getCodePoint()))));
+            problems.add(at, "yaml: the control character U+%04X".formatted(broken.getCodePoint()), "delete it");
         } catch (LimitExceeded exceeded) {
             problems.add(exceeded.at, "yaml: " + exceeded.getMessage());
         } catch (YAMLException broken) {
@@ -102,13 +99,20 @@ public final class YamlReader {
     }
 
     private static @Nullable Node compose(String text) {
-        LoaderOptions options = new LoaderOptions();
+        var composer = new Composer(parser(text), new ImplicitScalars(), options());
+        return composer.checkNode() ? composer.getNode() : null;
+    }
+
+    static Parser parser(String text) {
+        return new ParserImpl(new StreamReader(text), options());
+    }
+
+    private static LoaderOptions options() {
+        var options = new LoaderOptions();
         options.setNestingDepthLimit(MAX_DEPTH);
         options.setCodePointLimit(MAX_CHARACTERS);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
-        var parser = new ParserImpl(new StreamReader(text), options);
-        var composer = new Composer(parser, new ImplicitScalars(), options);
-        return composer.checkNode() ? composer.getNode() : null;
+        return options;
     }
 
     private Value convert(Node node, String path) {
@@ -249,7 +253,7 @@ public final class YamlReader {
     }
 
     private Position position(Mark mark) {
-        return mark == null ? Position.start(file) : new Position(file, mark.getLine() + 1, mark.getColumn() + 1);
+        return Position.of(file, mark);
     }
 
     /** Leaves the type of untagged scalars to {@link ScalarResolver}. */

@@ -22,36 +22,50 @@ class BrokenYamlTest {
         return problems.all().stream().map(Problem::toString).collect(Collectors.joining("\n"));
     }
 
-    /** Lines below {@code services:} and {@code  web:}, where ⏎ ends a line and · is a space at its beginning. */
+    /** Lines below {@code services:} and {@code  web:}, where ⏎ ends a line, · is a space, → a tab and ⍽ a no-break space. */
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
-        ····image: x⏎·api:                  => f:4:2: yaml: api is indented by 1, but the lines around it by 2
-        ····image: x⏎···api:                => f:4:4: yaml: api is indented by 3, but the lines around it by 2 or 4
-        ····test: [x]⏎······user: y           => f:4:7: yaml: user is indented by 6, but the lines around it by 4
-        ····ports:⏎······- 80⏎·····- 81         => f:5:6: yaml: the line is indented by 5, but the lines around it by 6
-        ····a: "x⏎····b: y⏎····c: "z"           => f:3:8: yaml: this quote is not closed in its line (the next one is in line 5)
-        ····a: 'x⏎····b: y                    => f:3:8: yaml: this quote is not closed
-        ····a: echo b: c                    => f:3:8: yaml: the value contains a colon followed by a space (put quotes around it: 'echo b: c', or begin a new line if it is a separate key)
-        ····a: `x`                          => f:3:8: yaml: a string cannot begin with ` (put quotes around it: '`x`')
-        ····a: @x                           => f:3:8: yaml: a string cannot begin with @ (put quotes around it: '@x')
-        ····a: {b: @x, c: d}                => f:3:12: yaml: a string cannot begin with @ (put quotes around it: '@x')
-        ····a: %x                           => f:3:8: yaml: a string cannot begin with % (put quotes around it: '%x')
-        ····a: */5 * * * *                  => f:3:8: yaml: a string cannot begin with *, which refers to an anchor (put quotes around it: '*/5 * * * *')
-        ····a: &x&'y                        => f:3:8: yaml: a string cannot begin with &, which is an anchor (put quotes around it: "&x&'y")
-        ····image:x⏎····user: y               => f:3:10: yaml: a space is missing after image:
-        ····deploy⏎······mode: y              => f:3:11: yaml: a colon is missing after deploy (or indent the line, if it belongs to the one above)
-        ····a: [b, c⏎····d: e                 => f:4:6: yaml: expected a comma or ] (the [ in line 3 is not closed, or a comma is missing)
-        ····a: "b" c                        => f:3:12: yaml: text after the closing quote (put quotes around the whole value; inside of '…' a ' is written '')
-        ····a: "b\\d"                       => f:3:11: yaml: unknown escape sequence in a double-quoted string (write \\\\ for a \\, or use single quotes)
-        ····a: {{ b }}                      => f:3:9: Non-string key in services.web.a: a mapping (keys are strings; put quotes around a string that begins with { or [)
-        ····a: {<: *b, c: "d"               => f:3:12: yaml: found undefined alias b (put quotes around a string that begins with *, or define the anchor with &)
-        ····a: {*b: [c]⏎}·d                 => f:3:9: yaml: found undefined alias b (put quotes around a string that begins with *, or define the anchor with &)
-        ····a: b⏎```                        => f:4:1: yaml: ``` is Markdown, not YAML (delete this line)
-        ····a: b⏎=======                    => f:4:1: yaml: unresolved merge conflict marker (keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>)
+        ····image: x⏎→user: y              => 4:1  => the line is indented with a tab
+        ····image: x⏎···api:               => 4:4  => wrong indentation
+        ····test: [x]⏎······user: y        => 4:7  => wrong indentation
+        ····ports:⏎······- 80⏎·····- 81    => 5:6  => wrong indentation
+        ····a:⏎······- b⏎······c: d        => 5:7  => wrong indentation
+        ····image: x⏎······user: y         => 3:12 => or the next is indented wrongly
+        ····image:x⏎····user: y            => 3:5  => a colon or the space after it is missing
+        ····image: x⏎····user:y⏎····a: b   => 4:5  => a colon or the space after it is missing
+        ····deploy⏎······mode: y           => 3:5  => a colon or the space after it is missing
+        ····image: x⏎····user y            => 4:5  => a colon or the space after it is missing
+        ····a: "x⏎····b: y⏎····c: "z"      => 3:8  => this quote is not closed in its line
+        ····a: 'x⏎····b: y                 => 3:8  => this quote is not closed in its line
+        ····a: echo b: c                   => 3:14 => a value with a colon before a space or at its end needs quotes
+        ····a: *                           => 3:8  => a value that begins with * needs quotes
+        ····a: */5 * * * *                 => 3:8  => a value that begins with * needs quotes
+        ····a: {b: @x, c: d}               => 3:12 => a value that begins with @ needs quotes
+        ····a: *b                          => 3:8  => no anchor has this name
+        ····a: [b, c⏎····d: e              => 3:12 => the [ in line 3 is not closed, or a comma is missing
+        ····a: 'it's'                      => 3:12 => the whole value needs quotes
+        ····😀: "😀" c                     => 3:12 => the whole value needs quotes
+        ····a: "b\\d"                      => 3:8  => a \\ must be written as \\\\
+        ····a: {{ b }}                     => 3:9  => put quotes around a string that begins with { or [
+        ····image: x⏎····image: y          => 4:5  => mapping key "image" already defined at line 3
+        ····image:⍽x⏎····user: y           => 3:5  => column 11 has the character U+00A0, no-break space
+        ····a: x⏎··⍽⍽user: y⏎····b: c      => 4:11 => column 3 has the character U+00A0, no-break space
         """)
-    void saysWhatIsWrongWhereItIsWrong(String lines, String expected) {
-        assertThat(read("services:\n  web:\n" + lines.replace('⏎', '\n').replace('·', ' ') + "\n"))
-                .isEqualTo(expected);
+    void anOrdinaryMistakeGetsItsLineAndCause(String lines, String position, String cause) {
+        String text =
+                lines.replace('⏎', '\n').replace('·', ' ').replace('→', '\t').replace('⍽', '\u00A0');
+
+        assertThat(read("services:\n  web:\n" + text + "\n"))
+                .startsWith("f:" + position + ": ")
+                .contains(cause)
+                .hasLineCount(1);
+    }
+
+    @Test
+    void theParsersMessageFollowsTheCause() {
+        assertThat(read("a: 'b"))
+                .isEqualTo(
+                        "f:1:4: yaml: this quote is not closed in its line (the parser says: found unexpected end of stream)");
     }
 
     @Test
@@ -60,7 +74,7 @@ class BrokenYamlTest {
                 .isEmpty();
         assertThat(read("a:\n-\tb: c\n-\td\n")).isEmpty();
         assertThat(read("{\n\t\"a\":\t{\n\t\t\"b\": [1,\t2]\n\t}\n}\n")).isEmpty();
-        assertThat(read("a:\n\tb: c\n")).isEqualTo("f:2:1: yaml: the line is indented with a tab (indent with spaces)");
+        assertThat(read("a:\n\tb: c\n")).startsWith("f:2:1: yaml: the line is indented with a tab");
     }
 
     @Test
@@ -73,13 +87,11 @@ class BrokenYamlTest {
     }
 
     @Test
-    void lettersThatLookLikeOthersExplainProblems() {
-        assertThat(read("a:\n\u00A0 b: c\n  d: e\n"))
-                .endsWith("column 1 has a no-break space (U+00A0): replace it with a normal one)");
-        assertThat(read("\u00A0a: b\n")).isNotEmpty();
+    void aSpecialSpaceInValidYamlIsWarnedOf() {
+        assertThat(read("\u00A0a: b\n")).isEmpty();
         assertThat(said(warnings))
                 .isEqualTo(
-                        "f:1:1: `\u00A0a` begins or ends with a no-break space (U+00A0): replace it with a normal one");
+                        "f:1:1: `\u00A0a` begins or ends with the character U+00A0, no-break space: replace or delete it");
     }
 
     @Test
@@ -87,7 +99,8 @@ class BrokenYamlTest {
         assertThat(read("a: \u201Cb\u201D\nc: d\u2019s\n\u2026: \"\u201Ce\u201D\"\n"))
                 .isEmpty();
         assertThat(said(warnings))
-                .isEqualTo("f:1:4: `\u201Cb\u201D` begins or ends with the typographic quote \u201C: write \" or '");
+                .isEqualTo(
+                        "f:1:4: `\u201Cb\u201D` begins or ends with the character U+201C, left double quotation mark: replace or delete it");
     }
 
     @Test

@@ -160,7 +160,7 @@ class YamlReaderTest {
 
     @Test
     void anUnknownAliasIsAProblem() {
-        assertThat(problemsOf("a: *b")).startsWith("f.yml:1:4: yaml: found undefined alias b");
+        assertThat(problemsOf("a: *b")).startsWith("f.yml:1:4: yaml: no anchor has this name");
     }
 
     @Test
