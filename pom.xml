@@ -50,6 +50,7 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <docker-java.version>3.7.1</docker-java.version>
         <commons-compress.version>1.28.0</commons-compress.version>
+        <commons-io.version>2.20.0</commons-io.version>
         <cron-utils.version>9.2.1</cron-utils.version>
         <grpc.version>1.85.1</grpc.version>
         <jackson.version>2.21.8</jackson.version>
@@ -343,6 +344,12 @@
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-compress</artifactId>
                 <version>${commons-compress.version}</version>
+            </dependency>
+            <!-- Byte-order marks. Commons Compress needs it too: keep the version that it asks for. -->
+            <dependency>
+                <groupId>commons-io</groupId>
+                <artifactId>commons-io</artifactId>
+                <version>${commons-io.version}</version>
             </dependency>
             <!-- The dashboard's pages: templates that the build type-checks, with context-aware escaping. -->
             <dependency>

@@ -24,6 +24,11 @@
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
         </dependency>
+        <!-- Byte-order marks in users' files. -->
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
         <!-- Searches in logs. Only the daemon searches, so the command does not carry it. -->
         <dependency>
             <groupId>com.google.re2j</groupId>

@@ -247,8 +247,8 @@ function goToLine(note) {
  */
 async function chooseStackFile(index, file) {
   if (file.size > MAX_BYTES) return showError(`${file.name} has more than 5 MB.`);
-  const text = await stackText(file).catch(() => undefined);
-  if (text === undefined) return showError(`${file.name} is not in UTF-8, UTF-16 or UTF-32. Save it as UTF-8.`);
+  const text = await stackText(file).catch((/** @type {Error} */ failure) => failure);
+  if (text instanceof Error) return showError(text.message);
   showFiles(texts().map((old, i) => (i === index ? { name: file.name, text } : old)));
   edited();
   focusFile(index);

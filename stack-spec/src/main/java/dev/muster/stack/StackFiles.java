@@ -11,6 +11,7 @@ import dev.muster.stack.convert.StackConverter;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problems;
+import dev.muster.stack.document.SourceText;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlWriter;
 import dev.muster.stack.interpolate.Interpolation;
@@ -21,7 +22,6 @@ import dev.muster.stack.load.StackOptions;
 import dev.muster.stack.load.Variables;
 import dev.muster.stack.schema.KeyOrder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,9 +81,8 @@ public record StackFiles(
         Set<String> used = new TreeSet<>(variables.asked());
         // Values in env files may use variables too.
         reader.files()
-                .forEach(file -> used.addAll(variables
-                        .values(StackTexts.variables(file.getContent().toStringUtf8()))
-                        .keySet()));
+                .forEach(file -> used.addAll(
+                        variables.values(StackTexts.variables(text(file))).keySet()));
         var inputs = StackInputs.newBuilder()
                 .setDirectory(directory)
                 .setStrictSwarm(options.dialect() == Dialect.SWARM)
@@ -97,6 +96,12 @@ public record StackFiles(
         var visible = Stream.concat(sources.stream(), Stream.of(new StackLoader.Source("", stack + " " + directory)));
         var hidden = new HiddenValues(decryption.values(used), visible.toList());
         return new Reading(without(hidden, result, decryption.warnings()), used, inputs.build(), hidden);
+    }
+
+    /** Empty if the file is not text. */
+    private static String text(NamedFile file) {
+        return SourceText.decode(file.getPath(), file.getContent().toByteArray(), new Problems())
+                .orElse("");
     }
 
     private static List<String> exposed(HiddenValues hidden, StackSpec specs) {
@@ -203,10 +208,10 @@ public record StackFiles(
                 yaml, context.warnings(), context.problems().all());
     }
 
-    /** Refuses the variables in use whose bytes were not text. Such bytes arrive as lone surrogates. */
+    /** Refuses the variables in use whose bytes were not text. Java has replaced such bytes with U+FFFD. */
     private void checkEncoding(LoadContext context) {
         for (String name : new TreeSet<>(context.variables().names())) {
-            if (!StandardCharsets.UTF_8.newEncoder().canEncode(environment.getOrDefault(name, ""))) {
+            if (environment.getOrDefault(name, "").contains("\uFFFD")) {
                 context.problems()
                         .add(
                                 Position.start(sources.getFirst().name()),

@@ -114,10 +114,10 @@ class DecryptionTest {
 
     @Test
     void noMessageQuotesAWrongLine() {
-        plain.put("/a.env", "export A=s3c\nB: s3c\n=s3c\ns3c s3c\ns3c+/\nC=s3c\0\n");
+        plain.put("/a.env", "export A=s3c\nB: s3c\n=s3c\ns3c s3c\ns3c+/\n");
 
         assertThat(problems(read("services: {a: {image: a, env_file: a.env}}", "a.env")))
-                .hasSize(5)
+                .hasSize(4)
                 .noneMatch(problem -> problem.contains("s3c"));
     }
 

@@ -266,6 +266,7 @@ class StackObjectsTest {
                 .isInstanceOfSatisfying(
                         StackResult.Parsed.class,
                         parsed -> assertThat(parsed.warnings())
-                                .containsExactly("f:1:21: /c is in UTF-16, which few programs read: save it as UTF-8"));
+                                .containsExactly(
+                                        "f:1:21: /c is in UTF-16 or UTF-32, which few programs read: save it as UTF-8"));
     }
 }

@@ -47,7 +47,7 @@ public final class MusterMain {
                 Path.of("").toAbsolutePath(),
                 InstantSource.system(),
                 System::nanoTime);
-        int status = Muster.run(CallerText.arguments(List.of(arguments)), console);
+        int status = Muster.run(List.of(arguments), console);
         out.flush();
         err.flush();
         // halt, not exit: nothing has to run at the end, and exit would set up logging only for itself.

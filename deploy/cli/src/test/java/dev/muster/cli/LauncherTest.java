@@ -49,7 +49,7 @@ class LauncherTest {
 
     @Test
     void variablesAndFileNamesNeedNoLocale() throws IOException, InterruptedException {
-        Run run = withoutLocale("cp stack.yml grün.yml; UNUSED=$LATIN1 PW=Grüße\ufffd muster stack config -c grün.yml");
+        Run run = withoutLocale("cp stack.yml grün.yml; UNUSED=$LATIN1 PW=Grüße muster stack config -c grün.yml");
 
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains("Grüße", "B: none");

@@ -165,11 +165,7 @@ class StackTest {
         assertThat(run("stack config -c a.yml").out()).contains("hostname: K\u00E4se");
         Files.write(directory.resolve("b.yml"), file.getBytes(StandardCharsets.ISO_8859_1));
         assertThat(run("stack config -c b.yml"))
-                .isEqualTo(new Run(
-                        1,
-                        "",
-                        "b.yml:1:39: the text is not UTF-8: byte 0xE4 (\u00E4 in Windows-1252) (save the file as"
-                                + " UTF-8)\n"));
+                .isEqualTo(new Run(1, "", "b.yml:1:39: the text is not UTF-8 (save the file as" + " UTF-8)\n"));
     }
 
     @Test

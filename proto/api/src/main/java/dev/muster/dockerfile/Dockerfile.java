@@ -1,10 +1,9 @@
 package dev.muster.dockerfile;
 
+import dev.muster.api.text.FileText;
 import dev.muster.api.text.LetterCase;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +68,7 @@ public final class Dockerfile {
 
     /** @param target the stage to build; empty: the last one */
     public Dockerfile(String text, Map<String, String> arguments, String target) {
-        read(text.replaceFirst("^\uFEFF", ""), arguments);
+        read(text, arguments);
         var wanted = new HashSet<Integer>();
         wanted.add(target.isEmpty() ? stages.size() - 1 : stageNumbers.getOrDefault(LetterCase.lower(target), -1));
         for (int stage = stages.size() - 1; stage >= 0; stage--) {
@@ -83,24 +82,20 @@ public final class Dockerfile {
     }
 
     /**
-     * The text of a Dockerfile or a .dockerignore. Builders read only UTF-8, but comments may have any bytes.
+     * The text of a Dockerfile or a .dockerignore. Builders read the file themselves, and know only UTF-8.
      *
-     * @throws IllegalArgumentException if another encoding would change its meaning
+     * @throws IllegalArgumentException if it is in another encoding
      */
     public static String decode(String name, byte[] bytes) {
-        var text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.indexOf(0) >= 0) {
-            throw new IllegalArgumentException(name + " is UTF-16 or not text: save it as UTF-8");
+        if (FileText.isWide(bytes)) {
+            throw new IllegalArgumentException(
+                    name + " is UTF-16 or UTF-32, which builders cannot read: save it as UTF-8");
         }
-        var lines = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
-                ? List.<String>of()
-                : text.lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).contains("\uFFFD") && !lines.get(i).strip().startsWith("#")) {
-                throw new IllegalArgumentException(name + ":" + (i + 1) + ": the text is not UTF-8: save it as UTF-8");
-            }
+        try {
+            return FileText.decode(bytes);
+        } catch (FileText.NotText failure) {
+            throw new IllegalArgumentException(name + ": " + failure.getMessage(), failure);
         }
-        return text.replaceFirst("^\uFEFF", "");
     }
 
     /** The images that the target needs, in the order of the file. */

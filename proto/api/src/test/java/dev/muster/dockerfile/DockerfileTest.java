@@ -25,12 +25,12 @@ class DockerfileTest {
     }
 
     @Test
-    void anotherEncodingIsNamedUnlessOnlyCommentsHaveIt() {
+    void anotherEncodingIsNamed() {
         var text = "# caf\u00e9\nFROM a\nENV A=\u00e9\n";
         assertThat(Dockerfile.decode("f", ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(text);
         assertThatThrownBy(() -> Dockerfile.decode("f", text.getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessageStartingWith("f:3: the text is not UTF-8");
+                .hasMessageStartingWith("f: line 1 is not UTF-8 text");
         assertThatThrownBy(() -> Dockerfile.decode("f", text.getBytes(StandardCharsets.UTF_16)))
                 .hasMessageStartingWith("f is UTF-16");
     }

@@ -10,6 +10,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.network.DualStack;
 import dev.muster.api.network.NetworkFeatures;
+import dev.muster.api.text.FileText;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
@@ -121,9 +122,9 @@ final class ObjectConverter {
 
     /** Containers get a file unchanged. Most programs in them cannot read UTF-16, which some Windows tools write. */
     private void warnUtf16(String path, Value.Scalar file, byte[] content) {
-        int mark = content.length < 2 ? 0 : Byte.toUnsignedInt(content[0]) << 8 | Byte.toUnsignedInt(content[1]);
-        if (mark == 0xFFFE || mark == 0xFEFF) {
-            warnings.add(file.at() + ": " + path + " is in UTF-16, which few programs read: save it as UTF-8");
+        if (FileText.isWide(content)) {
+            warnings.add(
+                    file.at() + ": " + path + " is in UTF-16 or UTF-32, which few programs read: save it as UTF-8");
         }
     }
 

@@ -74,10 +74,6 @@ public final class EnvLines {
             }
             return Optional.empty();
         }
-        if (line.indexOf('\0') >= 0) {
-            problems.add(at, "this line contains a zero byte", "delete it");
-            return Optional.empty();
-        }
         warn(at, name, equals >= 0, value, warnings);
         return Optional.of(new Variable(at, name, equals < 0 ? Optional.empty() : Optional.of(value)));
     }

@@ -5,24 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.Charset;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceTextTest {
 
-    private static final String TEXT = "a: K\u00E4se\r\n\uD83D\uDE00: c\n";
-
     private final Problems problems = new Problems();
-
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void readsUnicodeWithAndWithoutAMark(String charset) {
-        for (String mark : new String[] {"", "\uFEFF"}) {
-            byte[] bytes = (mark + TEXT).getBytes(Charset.forName(charset));
-            assertThat(SourceText.decode("f", bytes, problems)).contains(TEXT);
-        }
-        assertThat(problems.none()).isTrue();
-    }
 
     @Test
     void namesThePlaceOfWhatIsNotUtf8() {
@@ -30,24 +16,14 @@ class SourceTextTest {
         assertThat(SourceText.decode("f", bytes, problems)).isEmpty();
         assertThat(problems.all())
                 .singleElement()
-                .hasToString(
-                        "f:3:12: the text is not UTF-8: byte 0xE4 (\u00E4 in Windows-1252) (save the file as UTF-8)");
-    }
-
-    @Test
-    void halfALetterAtTheEndIsAProblem() {
-        assertThat(SourceText.decode("f", new byte[] {'a', 0, 'b', 0, 'c'}, problems))
-                .isEmpty();
-        assertThat(problems.all())
-                .singleElement()
-                .hasToString("f:1:3: the text begins as UTF-16LE but is invalid from here (save the file as UTF-8)");
+                .hasToString("f:3:12: the text is not UTF-8 (save the file as UTF-8)");
     }
 
     @Test
     void anEnvFileIsReadWhateverEndsItsLines() {
         for (String end : new String[] {"\n", "\r\n", "\r"}) {
             String text = String.join(end, "A=1", "  # no", "", "B= 2 ", "C", "D=");
-            var variables = EnvLines.read("f", text.getBytes(Charset.forName("UTF-16LE")), problems, problems);
+            var variables = EnvLines.read("f", text.getBytes(Charset.forName("UTF-16")), problems, problems);
             assertThat(variables.stream()
                             .map(variable -> variable.at().line()
                                     + variable.name()
@@ -80,7 +56,7 @@ class SourceTextTest {
                 .isEqualTo("""
                     f:4:1: the quotes are part of D's value (remove them if they should not be)
                     f:5:1: this line sets no variable (expected NAME=VALUE)
-                    f:6:1: E's value has the typographic quote \u201C: write " or '\
+                    f:6:1: E's value has the character U+201C, left double quotation mark: replace or delete it\
                     """);
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.cli.auth;
 
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -8,7 +9,6 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Route;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /** {@code muster login} and {@code muster logout}: credentials for registries. */
 public final class LoginCommands {
@@ -86,7 +86,7 @@ public final class LoginCommands {
     private static String standardInput(Invocation invocation) {
         try {
             byte[] bytes = invocation.console().in().readNBytes(MAX_PASSWORD);
-            return new String(bytes, StandardCharsets.UTF_8).replaceFirst("\r?\n$", "");
+            return FileText.decode(bytes).replaceFirst("\r?\n$", "");
         } catch (IOException failure) {
             throw new CommandFailure("cannot read the password: " + failure.getMessage());
         }

@@ -6,6 +6,7 @@ import dev.muster.api.SetTrustRuleRequest;
 import dev.muster.api.TrustedKey;
 import dev.muster.api.call.TrustCalls;
 import dev.muster.api.image.SigningKeys;
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
@@ -14,7 +15,6 @@ import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -91,10 +91,7 @@ final class TrustCommands {
         try (var in = file.equals("-")
                 ? console.in()
                 : Files.newInputStream(console.directory().resolve(file))) {
-            var bytes = in.readNBytes(SigningKeys.MAX_FILE_BYTES + 1);
-            // PowerShell's ">" writes UTF-16, with a byte order mark.
-            boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-            return SigningKeys.parse(new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1));
+            return SigningKeys.parse(FileText.decode(in.readNBytes(SigningKeys.MAX_FILE_BYTES + 1)));
         } catch (NoSuchFileException e) {
             throw new CommandFailure("--key " + file + ": no such file");
         } catch (IOException e) {

@@ -1,10 +1,10 @@
 package dev.muster.cli.backup;
 
 import dev.muster.api.TargetPasswords;
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,8 +50,7 @@ public final class PasswordText {
     /** The lines of standard input that are not blank. */
     public static List<String> lines(Console console) {
         try {
-            return new String(console.in().readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
-                    .replace("\uFEFF", "")
+            return FileText.decode(console.in().readNBytes(MAX_BYTES))
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())

@@ -13,6 +13,7 @@ import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.api.network.PredefinedNetwork;
+import dev.muster.api.text.FileText;
 import dev.muster.api.text.SyntaxFailure;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
@@ -188,12 +189,10 @@ record RunSpec(Arguments flags, Console console) {
         var file = option.substring(SECCOMP.length());
         try {
             return SECCOMP
-                    + Files.readString(console.directory().resolve(file))
-                            .replace("\uFEFF", "")
+                    + FileText.decode(Files.readAllBytes(console.directory().resolve(file)))
                             .strip();
         } catch (IOException failure) {
-            throw new CommandFailure(
-                    "cannot read the seccomp profile " + file + " as UTF-8 text: " + failure.getMessage());
+            throw new CommandFailure("cannot read the seccomp profile " + file + ": " + failure.getMessage());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.cli.settings;
 
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
@@ -31,7 +32,7 @@ public final class ClientSettings {
                 throw new CommandFailure(
                         "Error loading config file: " + path + " is larger than " + MAX_BYTES + " bytes");
             }
-            Object parsed = Json.parse(Files.readString(path));
+            Object parsed = Json.parse(FileText.decode(Files.readAllBytes(path)));
             return new ClientSettings(parsed instanceof Map<?, ?> map ? map : Map.of());
         } catch (NoSuchFileException _) {
             return new ClientSettings(Map.of());

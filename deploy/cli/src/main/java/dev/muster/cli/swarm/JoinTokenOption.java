@@ -1,10 +1,10 @@
 package dev.muster.cli.swarm;
 
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -47,7 +47,7 @@ final class JoinTokenOption {
 
     private static String text(InputStream in, String name) {
         try {
-            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
+            String text = FileText.decode(in.readNBytes(MAX_BYTES)).strip();
             if (text.isEmpty()) {
                 throw new CommandFailure("there is no join token in " + name);
             }

@@ -1,8 +1,8 @@
 package dev.muster.cli.swarm;
 
+import dev.muster.api.text.FileText;
 import dev.muster.cli.command.CommandFailure;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +22,7 @@ final class PemFile {
             if (Files.size(file) > MAX_BYTES) {
                 throw new CommandFailure(name + " is too large for a certificate or a key");
             }
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String text = FileText.decode(Files.readAllBytes(file));
             if (!text.contains("-----BEGIN ")) {
                 throw new CommandFailure(name + " is not a PEM file: it has no line that starts with -----BEGIN");
             }

@@ -1,8 +1,10 @@
 package dev.muster.cli.transport;
 
+import dev.muster.api.text.FileText;
 import dev.muster.dial.HostAuthorities;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -97,7 +99,7 @@ final class TlsCredentials {
             if (Files.size(file) > MAX_BYTES) {
                 throw new UnreachableFailure(file + " is too large for " + flag);
             }
-            return Files.readAllBytes(file);
+            return FileText.decode(Files.readAllBytes(file)).getBytes(StandardCharsets.UTF_8);
         } catch (NoSuchFileException _) {
             throw new UnreachableFailure("the file " + file + " does not exist: specify yours with " + flag
                     + ", or set DOCKER_CERT_PATH to its directory");

@@ -1,9 +1,11 @@
 package dev.muster.node.api;
 
+import dev.muster.api.text.FileText;
 import dev.muster.pki.ApiCertificates.Server;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.PkiFailure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -71,7 +73,7 @@ final class CertificateFiles {
 
     static byte[] read(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(MAX_BYTES);
+            return FileText.decode(in.readNBytes(MAX_BYTES)).getBytes(StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + file, e);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.muster.node.api;
 
 import dev.muster.api.network.Subnet;
+import dev.muster.api.text.FileText;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.GroupRoles;
@@ -98,12 +99,14 @@ record DashboardSettings(
     private static Optional<Supplier<String>> secret(@Nullable Path file, int shortest) {
         return Optional.ofNullable(file).map(path -> () -> {
             try {
-                String secret = Files.readString(path).strip();
+                String secret = FileText.decode(Files.readAllBytes(path)).strip();
                 if (secret.length() < shortest) {
                     throw new HttpFailure(
                             503, "the secret in " + path + " is too short: the minimum is " + shortest + " characters");
                 }
                 return secret;
+            } catch (FileText.NotText e) {
+                throw new HttpFailure(503, "the secret in " + path + " cannot be read: " + e.getMessage());
             } catch (IOException e) {
                 throw new HttpFailure(503, "the secret in " + path + " cannot be read");
             }

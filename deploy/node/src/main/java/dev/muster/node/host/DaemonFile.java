@@ -2,9 +2,8 @@ package dev.muster.node.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.text.FileText;
 import dev.muster.node.host.DaemonKeys.Setting;
-import dev.muster.stack.document.Problems;
-import dev.muster.stack.document.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -136,13 +135,7 @@ public final class DaemonFile {
             if (bytes.length > MAX_BYTES) {
                 throw new IllegalArgumentException("the file is larger than 1 MB");
             }
-            var problems = new Problems();
-            return DaemonJson.parse(
-                    SourceText.decode(file.toString(), bytes, problems).orElseThrow(() -> {
-                        var problem = problems.all().getFirst();
-                        return new IllegalArgumentException(
-                                "line " + problem.at().line() + ": " + problem.message() + ": " + problem.hint());
-                    }));
+            return DaemonJson.parse(FileText.decode(bytes));
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("there is no such file", e);
         } catch (IOException e) {

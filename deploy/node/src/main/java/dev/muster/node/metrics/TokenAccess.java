@@ -1,5 +1,6 @@
 package dev.muster.node.metrics;
 
+import dev.muster.api.text.FileText;
 import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
@@ -31,7 +32,7 @@ record TokenAccess(Path file) implements Access {
     }
 
     private byte[] token() throws IOException {
-        var token = Files.readString(file).strip();
+        var token = FileText.decode(Files.readAllBytes(file)).strip();
         if (token.isEmpty()) {
             throw new IOException("the file has no token");
         }

@@ -8,14 +8,13 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.network.RouteSyntax;
+import dev.muster.api.text.FileText;
 import dev.muster.api.text.SyntaxFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
-import dev.muster.stack.document.Problems;
-import dev.muster.stack.document.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -174,7 +173,7 @@ public final class RouteSecrets {
         }
     }
 
-    /** Files that are joined may each have a byte-order mark, and may lack their last line end. Pasted text may be indented. */
+    /** Files that are joined may lack their last line end. Pasted text may be indented. */
     private static byte[] pem(Secret secret) {
         return text(secret)
                 .replace("-----BEGIN", "\n-----BEGIN")
@@ -189,8 +188,11 @@ public final class RouteSecrets {
         if (secret.getSpec().hasTemplating()) {
             throw new SyntaxFailure("a route cannot use a template");
         }
-        return SourceText.decode("", secret.getSpec().getData().toByteArray(), new Problems())
-                .orElseThrow(() -> new SyntaxFailure("it is not UTF-8 text"))
-                .replace("\uFEFF", "");
+        try {
+            // A secret may be several files that were joined, each with its own byte-order mark.
+            return FileText.decode(secret.getSpec().getData().toByteArray()).replace("\uFEFF", "");
+        } catch (FileText.NotText failure) {
+            throw new SyntaxFailure(String.valueOf(failure.getMessage()));
+        }
     }
 }

@@ -1,8 +1,8 @@
 package dev.muster.manager.control.backup;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.text.FileText;
 import dev.muster.manager.control.request.ControlFailure;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,10 +74,11 @@ public final class TargetCredentials {
         return variables;
     }
 
-    /** Windows PowerShell writes UTF-16. */
     private static String decoded(ByteString saved) {
-        boolean wide = saved.startsWith(ByteString.fromHex("fffe"));
-        return saved.toString(wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-                .replace("\uFEFF", "");
+        try {
+            return FileText.decode(saved.toByteArray());
+        } catch (FileText.NotText failure) {
+            throw ControlFailure.invalid("cannot read the credentials: " + failure.getMessage());
+        }
     }
 }

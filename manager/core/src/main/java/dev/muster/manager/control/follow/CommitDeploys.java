@@ -13,6 +13,7 @@ import dev.muster.api.FollowedStack;
 import dev.muster.api.Kind;
 import dev.muster.api.Timestamps;
 import dev.muster.api.call.FollowCalls;
+import dev.muster.api.text.FileText;
 import dev.muster.api.text.ShownText;
 import dev.muster.manager.control.git.GitFailure;
 import dev.muster.manager.control.git.GitServers;
@@ -183,7 +184,11 @@ public record CommitDeploys(Transactions transactions, Stacks stacks, GitServers
                         throw ControlFailure.invalid("secret " + name
                                 + " is a template or a part of the stack: create another with `muster secret create`");
                     }
-                    return secret.getData().toStringUtf8();
+                    try {
+                        return FileText.decode(secret.getData().toByteArray());
+                    } catch (FileText.NotText failure) {
+                        throw ControlFailure.invalid("cannot read secret " + name + ": " + failure.getMessage());
+                    }
                 });
         return new Remote(source.getUrl(), source.getBranch(), credentials);
     }

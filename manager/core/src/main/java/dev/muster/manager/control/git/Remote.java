@@ -55,7 +55,7 @@ public final class Remote {
         this.scheme = ssh.isPresent() ? "ssh" : parts.group(2);
         this.branch = branch;
         boolean hasLogin = credentials.isPresent() && ssh.isEmpty();
-        var line = (hasLogin ? credentials.get() : "").replace("\uFEFF", "").strip();
+        var line = (hasLogin ? credentials.get() : "").strip();
         int colon = line.indexOf(':');
         this.user = colon > 0 ? line.substring(0, colon) : "git";
         this.password = line.substring(colon + 1);

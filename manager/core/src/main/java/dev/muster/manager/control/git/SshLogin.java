@@ -11,7 +11,7 @@ record SshLogin(String key, String knownHosts) {
 
     /** @param text both, in any order. A failure does not quote it */
     static SshLogin parse(String text) {
-        var lines = text.replace("\uFEFF", "").lines().map(String::strip).toList();
+        var lines = text.lines().map(String::strip).toList();
         var key = KEY.matcher(text.length() > MAX_LENGTH ? "" : String.join("\n", lines));
         var hosts = lines.stream().filter(HOST_KEY.asMatchPredicate()).toList();
         if (!key.find() || hosts.isEmpty()) {

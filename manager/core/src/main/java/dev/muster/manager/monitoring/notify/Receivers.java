@@ -41,9 +41,7 @@ public record Receivers(Webhooks webhooks) {
     }
 
     private static Optional<MailAccount> account(Secret secret) {
-        return !secret.getSpec().hasTemplating()
-                        && MailAccount.isMeant(
-                                secret.getSpec().getData().toStringUtf8().replace("\uFEFF", ""))
+        return !secret.getSpec().hasTemplating() && MailAccount.isMeant(RouteSecrets.text(secret))
                 ? Optional.of(MailAccount.parse(RouteSecrets.text(secret)))
                 : Optional.empty();
     }

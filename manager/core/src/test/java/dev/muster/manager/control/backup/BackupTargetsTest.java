@@ -206,7 +206,7 @@ class BackupTargetsTest {
                 "RESTIC_PASSWORD_COMMAND=hush",
                 "LD_PRELOAD=hush",
                 "AWS_SHARED_CREDENTIALS_FILE=hush",
-                "AWS_REGION=hush\0x"
+                "AWS_REGION=hush\1x"
             })
     void refusesOtherLinesWithoutQuotingThem(String line) {
         assertThatThrownBy(() -> TargetCredentials.parse(ByteString.copyFromUtf8("\n" + line)))

@@ -81,7 +81,7 @@ class SshRemoteTest {
             String wrongHost = known(port, "other");
 
             assertThat(fetch.apply(client + host)).isEqualTo(commit);
-            assertThat(fetch.apply(("\uFEFF" + host + client.strip()).replace("\n", "\r\n")))
+            assertThat(fetch.apply((host + client.strip()).replace("\n", "\r\n")))
                     .isEqualTo(commit);
             assertThatThrownBy(() -> fetch.apply(client + wrongHost))
                     .hasMessageContaining("has a host key that is not in the secret");
