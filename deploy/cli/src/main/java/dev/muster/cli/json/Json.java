@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * JSON as Java values: maps (in order), lists, strings, booleans, null, Long or BigInteger, and BigDecimal for other
- * numbers, which keeps their digits. Reads and writes with Jackson's streams: its object mapper has five times as many
- * classes, and every loaded class slows the start.
+ * numbers, which keeps their digits. Reads and writes with Jackson's streams: its object mapper would slow every
+ * start (docs/start-up.md).
  */
 public final class Json {
 

@@ -1,6 +1,5 @@
 package dev.muster.cli.settings;
 
-import dev.muster.api.text.FileText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
@@ -32,7 +31,8 @@ public final class ClientSettings {
                 throw new CommandFailure(
                         "Error loading config file: " + path + " is larger than " + MAX_BYTES + " bytes");
             }
-            Object parsed = Json.parse(FileText.decode(Files.readAllBytes(path)));
+            // Not FileText, which would slow every start: programs write this file, always in UTF-8.
+            Object parsed = Json.parse(Files.readString(path));
             return new ClientSettings(parsed instanceof Map<?, ?> map ? map : Map.of());
         } catch (NoSuchFileException _) {
             return new ClientSettings(Map.of());
