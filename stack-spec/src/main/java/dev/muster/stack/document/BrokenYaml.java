@@ -49,7 +49,7 @@ final class BrokenYaml {
                     start = Optional.of(scalar.getStartMark());
                 }
             }
-        } catch (YAMLException _) {
+        } catch (YAMLException | IllegalArgumentException _) {
             return start;
         }
         return Optional.empty();
@@ -61,6 +61,9 @@ final class BrokenYaml {
         boolean unfinished = begin.getLine() < failed.getLine() || letterAt(text, failed) < 0;
         if (letter == '\t') {
             return "the line is indented with a tab: use spaces";
+        }
+        if (text.startsWith("```", offset(text, begin))) {
+            return "``` is Markdown, not YAML: delete this line";
         }
         if (broken instanceof ComposerException && letter == '*') {
             return "no anchor has this name: define it with &, or put quotes around the value";

@@ -100,7 +100,12 @@ public final class YamlReader {
 
     private static @Nullable Node compose(String text) {
         var composer = new Composer(parser(text), new ImplicitScalars(), options());
-        return composer.checkNode() ? composer.getNode() : null;
+        try {
+            return composer.checkNode() ? composer.getNode() : null;
+        } catch (IllegalArgumentException failure) {
+            // SnakeYAML has no error of its own for some invalid escapes and tags.
+            throw new YAMLException("an escape sequence or a tag is invalid: " + failure.getMessage(), failure);
+        }
     }
 
     static Parser parser(String text) {

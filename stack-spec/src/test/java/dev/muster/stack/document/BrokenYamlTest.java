@@ -41,6 +41,7 @@ class BrokenYamlTest {
         ····a: *                           => 3:8  => a value that begins with * needs quotes
         ····a: */5 * * * *                 => 3:8  => a value that begins with * needs quotes
         ····a: {b: @x, c: d}               => 3:12 => a value that begins with @ needs quotes
+        ····a: b⏎```                       => 4:1  => ``` is Markdown, not YAML
         ····a: *b                          => 3:8  => no anchor has this name
         ····a: [b, c⏎····d: e              => 3:12 => the [ in line 3 is not closed, or a comma is missing
         ····a: 'it's'                      => 3:12 => the whole value needs quotes
@@ -66,6 +67,11 @@ class BrokenYamlTest {
         assertThat(read("a: 'b"))
                 .isEqualTo(
                         "f:1:4: yaml: this quote is not closed in its line (the parser says: found unexpected end of stream)");
+    }
+
+    @Test
+    void anEscapeThatTheParserCannotReadIsAProblem() {
+        assertThat(read("a: \"\\UFFFFFFFF\"")).startsWith("f: yaml: an escape sequence or a tag is invalid");
     }
 
     @Test
