@@ -289,7 +289,7 @@ final class LifeKernelTest {
         assertThat(Lab.links(host)).containsExactly("eth0");
         assertThat(Lab.tables(host)).isEmpty();
         assertThat(cluster.lab.directory().resolve("a/run/netns")).doesNotExist();
-        assertThat(cluster.lab.directory().resolve("a/run/sandboxes")).doesNotExist();
+        assertThat(cluster.lab.directory().resolve("a/run/sandbox-records")).doesNotExist();
         assertThat(mounts()).doesNotContain(cluster.lab.directory().resolve("a").toString());
     }
 

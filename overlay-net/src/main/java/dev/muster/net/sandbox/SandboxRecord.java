@@ -1,5 +1,6 @@
 package dev.muster.net.sandbox;
 
+import dev.muster.api.StoredSandbox;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.LocalAttachments;
 import dev.muster.api.NetworkAttachment;
@@ -22,8 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The facts about a sandbox that cannot be read from the kernel. The text form has one line per fact: a word, then
- * URL-encoded values.
+ * The facts about a sandbox that cannot be read from the kernel.
  *
  * @param egress its address on the egress bridge
  * @param hostPorts with published ports filled in
@@ -39,7 +39,6 @@ record SandboxRecord(
         int dnsTcpPort,
         boolean zones,
         List<String> links) {
-    private static final String FORMAT = "muster-sandbox 1";
     static final String EGRESS = "egress";
     private static final String UNUSED = "-";
 
@@ -151,129 +150,47 @@ record SandboxRecord(
         return new SandboxRecord(spec, egress, hostPorts, udp, tcp, zones, links);
     }
 
-    String encode() {
-        var lines = new ArrayList<String>();
-        lines.add(FORMAT);
-        lines.add(line("id", spec.id()));
-        lines.add(line("hostname", spec.hostname()));
-        for (var attachment : spec.attachments()) {
-            lines.add(line(
-                    "attachment",
-                    Stream.concat(
-                                    Stream.of(attachment.getNetworkId(), attachment.getAddress()),
-                                    attachment.getAliasesList().stream())
-                            .toArray(String[]::new)));
-        }
-        spec.hostPorts().forEach(port -> lines.add(port("wanted-port", port)));
-        hostPorts.forEach(port -> lines.add(port("port", port)));
-        lines.add(line("dns-servers", spec.dnsServers().toArray(String[]::new)));
-        lines.add(line("dns-search", spec.dnsSearch().toArray(String[]::new)));
-        lines.add(line("dns-options", spec.dnsOptions().toArray(String[]::new)));
-        lines.add(line("wants-egress", Boolean.toString(spec.egress())));
-        egress.ifPresent(address -> lines.add(line("egress", address.toString())));
-        lines.add(line("resolver", Integer.toString(dnsUdpPort), Integer.toString(dnsTcpPort)));
-        lines.add(line("links", links.toArray(String[]::new)));
-        if (spec.local().getSerializedSize() > 0) {
-            lines.add(line(
-                    "local", Base64.getEncoder().encodeToString(spec.local().toByteArray())));
-        }
-        if (zones) {
-            lines.add("zones");
-        }
-        return String.join("\n", lines) + "\n";
+    StoredSandbox stored() {
+        return StoredSandbox.newBuilder()
+                .setId(spec.id())
+                .setHostname(spec.hostname())
+                .addAllAttachments(spec.attachments())
+                .addAllWantedPorts(spec.hostPorts())
+                .addAllDnsServers(spec.dnsServers())
+                .addAllDnsSearch(spec.dnsSearch())
+                .addAllDnsOptions(spec.dnsOptions())
+                .setWantsEgress(spec.egress())
+                .setLocal(spec.local())
+                .setEgressAddress(egress.map(Ipv4::toString).orElse(""))
+                .addAllHostPorts(hostPorts)
+                .setDnsUdpPort(dnsUdpPort)
+                .setDnsTcpPort(dnsTcpPort)
+                .setZones(zones)
+                .addAllLinks(links)
+                .build();
     }
 
     /**
-     * @throws IllegalArgumentException if the text was not written by {@link #encode}
+     * @throws IllegalArgumentException if its id or its address is invalid
      */
-    static SandboxRecord decode(String text) {
-        var lines = Arrays.asList(text.split("\n"));
-        if (!lines.getFirst().equals(FORMAT)) {
-            throw new IllegalArgumentException("not a sandbox record of this version: " + lines.getFirst());
-        }
-        var resolver = single(lines, "resolver");
+    static SandboxRecord of(StoredSandbox stored) {
         var spec = new SandboxSpec(
-                single(lines, "id").getFirst(),
-                single(lines, "hostname").getFirst(),
-                all(lines, "attachment").stream().map(SandboxRecord::attachment).toList(),
-                all(lines, "wanted-port").stream().map(SandboxRecord::port).toList(),
-                single(lines, "dns-servers"),
-                single(lines, "dns-search"),
-                single(lines, "dns-options"),
-                Boolean.parseBoolean(single(lines, "wants-egress").getFirst()),
-                local(all(lines, "local").stream().findFirst().orElse(List.of(""))));
-        var egress = all(lines, "egress").stream().findFirst().map(values -> Ipv4.parse(values.getFirst()));
+                stored.getId(),
+                stored.getHostname(),
+                stored.getAttachmentsList(),
+                stored.getWantedPortsList(),
+                stored.getDnsServersList(),
+                stored.getDnsSearchList(),
+                stored.getDnsOptionsList(),
+                stored.getWantsEgress(),
+                stored.getLocal());
         return new SandboxRecord(
                 spec,
-                egress,
-                all(lines, "port").stream().map(SandboxRecord::port).toList(),
-                Integer.parseInt(resolver.get(0)),
-                Integer.parseInt(resolver.get(1)),
-                lines.contains("zones"),
-                all(lines, "links").stream().findFirst().orElse(links(spec, egress)));
-    }
-
-    private static LocalAttachments local(List<String> values) {
-        try {
-            return LocalAttachments.parseFrom(Base64.getDecoder().decode(values.getFirst()));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("sandbox record has a damaged line \"local\"", e);
-        }
-    }
-
-    private static NetworkAttachment attachment(List<String> values) {
-        return NetworkAttachment.newBuilder()
-                .setNetworkId(values.get(0))
-                .setAddress(values.get(1))
-                .addAllAliases(values.subList(2, values.size()))
-                .build();
-    }
-
-    private static String port(String keyword, PortConfig port) {
-        return line(
-                keyword,
-                port.getName(),
-                port.getProtocol().name(),
-                Integer.toString(port.getTargetPort()),
-                Integer.toString(port.getPublishedPort()),
-                port.getPublishMode().name(),
-                port.getHostIp());
-    }
-
-    private static PortConfig port(List<String> values) {
-        return PortConfig.newBuilder()
-                .setName(values.get(0))
-                .setProtocol(PortProtocol.valueOf(values.get(1)))
-                .setTargetPort(Integer.parseInt(values.get(2)))
-                .setPublishedPort(Integer.parseInt(values.get(3)))
-                .setPublishMode(PublishMode.valueOf(values.get(4)))
-                .setHostIp(values.size() > 5 ? values.get(5) : "")
-                .build();
-    }
-
-    private static String line(String keyword, String... values) {
-        var line = new StringBuilder(keyword);
-        for (var value : values) {
-            line.append(' ').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
-        }
-        return line.toString();
-    }
-
-    private static List<String> single(List<String> lines, String keyword) {
-        var found = all(lines, keyword);
-        if (found.size() != 1) {
-            throw new IllegalArgumentException("sandbox record has " + found.size() + " lines \"" + keyword + "\"");
-        }
-        return found.getFirst();
-    }
-
-    private static List<List<String>> all(List<String> lines, String keyword) {
-        return lines.stream()
-                .filter(line -> line.equals(keyword) || line.startsWith(keyword + " "))
-                .map(line -> Arrays.stream(line.split(" ", -1))
-                        .skip(1)
-                        .map(value -> URLDecoder.decode(value, StandardCharsets.UTF_8))
-                        .toList())
-                .toList();
+                Optional.of(stored.getEgressAddress()).filter(text -> !text.isEmpty()).map(Ipv4::parse),
+                stored.getHostPortsList(),
+                stored.getDnsUdpPort(),
+                stored.getDnsTcpPort(),
+                stored.getZones(),
+                stored.getLinksList());
     }
 }

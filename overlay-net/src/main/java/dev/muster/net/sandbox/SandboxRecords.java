@@ -1,5 +1,7 @@
 package dev.muster.net.sandbox;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.muster.api.StoredSandbox;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,14 +17,18 @@ import java.util.TreeMap;
  */
 public final class SandboxRecords {
     private static final System.Logger LOG = System.getLogger(SandboxRecords.class.getName());
-    /** Ends the names of unfinished records of earlier versions. */
-    private static final String TEMPORARY = "~";
+    
 
     private final Path directory;
 
     public SandboxRecords(Path runDir) {
-        this.directory = runDir.resolve("sandboxes");
-    }
+        this.directory = directory(runDir);
+}
+
+/** Each file in it is a {@link StoredSandbox}, and is named after the sandbox's id. */
+public static Path directory(Path runDir) {
+return runDir.resolve("sandbox-records");
+}
 
     /** All readable records by sandbox id. An unreadable one is logged and deleted: its sandbox will be recreated. */
     SortedMap<String, SandboxRecord> load() {
@@ -33,12 +39,12 @@ public final class SandboxRecords {
                 for (var file : files.toList()) {
                     try {
                         if (!file.toString().endsWith(AtomicFiles.UNFINISHED)
-                                && !file.toString().endsWith(TEMPORARY)) {
-                            var record = SandboxRecord.decode(Files.readString(file));
+                                ) {
+                            var record = SandboxRecord.of(StoredSandbox.parseFrom(Files.readAllBytes(file)));
                             records.put(record.id(), record);
                             continue;
                         }
-                    } catch (IllegalArgumentException e) {
+                    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
                         LOG.log(System.Logger.Level.WARNING, "deleting unreadable " + file + ": " + e.getMessage());
                     }
                     Files.delete(file);
@@ -53,7 +59,7 @@ public final class SandboxRecords {
     void put(SandboxRecord record) {
         var file = directory.resolve(record.id());
         try {
-            AtomicFiles.replaceWithoutSync(file, record.encode().getBytes(StandardCharsets.UTF_8));
+            AtomicFiles.replaceWithoutSync(file, record.stored().toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

@@ -3,6 +3,11 @@ package dev.muster.net.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.LocalAttachments;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Map;
+import java.nio.file.Files;
+import java.io.IOException;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -37,11 +42,11 @@ final class SandboxRecordTest {
             true);
 
     @Test
-    void everyRecordIsReadAsItWasWritten() {
+    void everyRecordIsReadAsItWasWritten(@TempDir Path runDir) {
         var ports = List.of(
                 SPEC.hostPorts().getFirst().toBuilder().setPublishedPort(40000).build());
-        var full = new SandboxRecord(SPEC, Optional.of(Ipv4.parse("172.18.0.2")), ports, 40001, 40002, true);
-        assertThat(SandboxRecord.decode(full.encode())).isEqualTo(full);
+        var full = new SandboxRecord(SPEC.with(LocalAttachments.newBuilder().addNames("web").build()), Optional.of(Ipv4.parse("172.18.0.2")), ports, 40001, 40002, true);
+        
         var bare = new SandboxRecord(
                 new SandboxSpec("t", "", List.of(), List.of(), List.of(), List.of(), List.of(), false),
                 Optional.empty(),
@@ -49,11 +54,23 @@ final class SandboxRecordTest {
                 1,
                 2,
                 false);
-        assertThat(SandboxRecord.decode(bare.encode())).isEqualTo(bare);
-        assertThatThrownBy(() -> SandboxRecord.decode("something else\n")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> SandboxRecord.decode("muster-sandbox 1\nid x\n"))
-                .isInstanceOf(IllegalArgumentException.class);
-    }
+        var records = new SandboxRecords(runDir);
+assertThat(records.load()).isEmpty();
+records.put(full);
+records.put(bare);
+assertThat(records.load()).isEqualTo(Map.of("task1", full, "t", bare));
+}
+
+@Test
+void deletesRecordsThatItCannotRead(@TempDir Path runDir) throws IOException {
+var directory = Files.createDirectories(SandboxRecords.directory(runDir));
+Files.writeString(directory.resolve("empty"), "");
+Files.writeString(directory.resolve("damaged"), "something else");
+assertThat(new SandboxRecords(runDir).load()).isEmpty();
+assertThat(directory).isEmptyDirectory();
+}
+
+
 
     private static SandboxSpec in(String... networks) {
         var attachments = Stream.of(networks)
@@ -70,19 +87,12 @@ final class SandboxRecordTest {
         var egress = Optional.of(Ipv4.parse("172.18.0.2"));
         var two = new SandboxRecord(in(), egress, List.of(), 1, 2, true).relinked(in("a", "b"), egress);
         assertThat(two.links()).containsExactly("egress", "a", "b");
-        var one = SandboxRecord.decode(two.relinked(in("b"), egress).encode());
+        var one = SandboxRecord.of(two.relinked(in("b"), egress).stored());
         assertThat(one.relinked(in("b", "c"), egress).links()).containsExactly("egress", "c", "b");
     }
 
     @Test
-    void aRecordThatNamesNoLinksHasThemInTheOrderOfANewSandbox() {
-        var record = new SandboxRecord(in("a"), Optional.of(Ipv4.parse("172.18.0.2")), List.of(), 1, 2, true);
-        assertThat(SandboxRecord.decode(record.encode().replaceFirst("links.*\n", ""))
-                        .links())
-                .containsExactly("a", "egress");
-    }
-
-    @Test
+    
     void fillsTheContainersFiles() {
         var record = new SandboxRecord(SPEC, Optional.empty(), List.of(), 1, 2, false);
         var host = new ResolvConf(List.of(), List.of("corp.example"), List.of("rotate"));

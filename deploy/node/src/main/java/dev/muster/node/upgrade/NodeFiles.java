@@ -20,7 +20,8 @@ public final class NodeFiles {
     public static void convert(Path dataDir, Path runDir) {
         try {
             deleteRehearsalGroup(dataDir);
-        } catch (IOException e) {
+        SandboxTexts.convert(runDir);
+} catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot convert the files of an earlier version of Muster in " + dataDir + " and " + runDir + ": "
                             + e + ". Fix that, and start musterd again",
