@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * A private key in a PEM file, in any of the forms that OpenSSL writes: PKCS #8 (RFC 5208), PKCS #1 for RSA (RFC 8017)
- * and SEC 1 for elliptic curves (RFC 5915). The JDK reads only the first one.
+ * and SEC 1 for elliptic curves (RFC 5915). The JDK reads only the first one, and Bouncy Castle would double the
+ * time of a command (see {@code docs/start-up.md}).
  */
 final class PemKey {
 
