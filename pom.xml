@@ -53,6 +53,7 @@
         <commons-io.version>2.20.0</commons-io.version>
         <cron-utils.version>9.2.1</cron-utils.version>
         <grpc.version>1.85.1</grpc.version>
+        <httpclient.version>5.6.4</httpclient.version>
         <jackson.version>2.21.8</jackson.version>
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
@@ -351,6 +352,12 @@
                 <artifactId>commons-io</artifactId>
                 <version>${commons-io.version}</version>
             </dependency>
+            <!-- The daemon's HTTP client. Unlike the JDK's, it tries all addresses of a name. -->
+            <dependency>
+                <groupId>org.apache.httpcomponents.client5</groupId>
+                <artifactId>httpclient5</artifactId>
+                <version>${httpclient.version}</version>
+            </dependency>
             <!-- The dashboard's pages: templates that the build type-checks, with context-aware escaping. -->
             <dependency>
                 <groupId>gg.jte</groupId>
@@ -537,7 +544,7 @@
                 <configuration>
                     <!-- As in deploy/lib/test/junit.sh. Netty and Ratis load native code and use off-heap memory. A module's
                          tests are over before the C2 compiler or a parallel collector would pay off. -->
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
                     <includes>
                         <include>**/*Test.java</include>
                         <include>**/*IT.java</include>

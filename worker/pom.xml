@@ -20,6 +20,11 @@
             <groupId>dev.muster</groupId>
             <artifactId>muster-transport</artifactId>
         </dependency>
+        <!-- HttpDialer calls registries with it. -->
+        <dependency>
+            <groupId>org.apache.httpcomponents.client5</groupId>
+            <artifactId>httpclient5</artifactId>
+        </dependency>
         <!-- The networks of the worker's tasks. -->
         <dependency>
             <groupId>dev.muster</groupId>

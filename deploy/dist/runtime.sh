@@ -2,8 +2,9 @@
 # Makes the Java runtime of the package for $architecture, from the modules of the JDK in $jdk, or else of the one in
 # $JAVA_HOME. Needs $strip; sourced after say.sh.
 
-# The modules that jdeps lists, except those that libraries use only if present (java.desktop, java.sql, java.xml, jdk.jfr).
-modules=java.base,java.logging,java.management,java.naming,java.net.http,jdk.management,jdk.unsupported
+# The modules that jdeps lists, except those that libraries use only if present (java.desktop, java.sql, java.xml, jdk.jfr),
+# and java.security.jgss, which Apache HttpClient needs only for Kerberos.
+modules=java.base,java.logging,java.management,java.naming,java.net.http,jdk.management,jdk.net,jdk.unsupported
 
 # keep_providers FILE: keeps only those security providers in FILE that the modules contain. A JVM looks for a missing
 # provider on the class path, and loads Bouncy Castle's while doing so, which costs 4 MB.

@@ -50,6 +50,11 @@
             <groupId>org.shredzone.acme4j</groupId>
             <artifactId>acme4j-client</artifactId>
         </dependency>
+        <!-- HttpDialer calls webhooks, certificate authorities and identity providers with it. -->
+        <dependency>
+            <groupId>org.apache.httpcomponents.client5</groupId>
+            <artifactId>httpclient5</artifactId>
+        </dependency>
         <!-- Notifications by email. -->
         <dependency>
             <groupId>org.eclipse.angus</groupId>

@@ -17,7 +17,7 @@ junit() {
     # The class path is absolute, because tests hand it to programs that start in other directories.
     env --default-signal=INT,QUIT timeout --foreground --kill-after 60 90m "$JAVA_HOME/bin/java" -ea \
         -XX:+UseSerialGC "${compiler[@]}" -XX:ReservedCodeCacheSize=240m \
-        --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= \
+        --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Dmuster.seed="$seed" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
         org.junit.platform.console.ConsoleLauncher execute --scan-classpath target/test-classes \
         --include-tag "$2${why_no_kernel:+&!kernel}" --include-classname "dev[.]muster[.]($classes)" "${filters[@]}" \

@@ -200,6 +200,7 @@ class ArchitectureTest {
                 "io.grpc..",
                 "io.netty..",
                 "org.bouncycastle..",
+                "org.apache.hc..",
                 "io.micrometer..",
                 "dev.muster.pki..",
                 "dev.muster.metrics..",

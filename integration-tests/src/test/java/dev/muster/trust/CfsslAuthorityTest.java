@@ -162,7 +162,6 @@ class CfsslAuthorityTest {
         var hosts = "127.0.0.3 " + CfsslServer.NAME + "\n127.0.0.1 " + CfsslServer.NAME + "\n";
         var client = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
-                        "-Djdk.httpclient.allowRestrictedHeaders=host",
                         "-Djdk.net.hosts.file=" + Files.writeString(directory.resolve("hosts"), hosts),
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -1,23 +1,13 @@
 package dev.muster.net.sandbox;
 
-import dev.muster.api.StoredSandbox;
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.muster.api.LocalAttachments;
-import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
-import dev.muster.api.PortProtocol;
-import dev.muster.api.PublishMode;
+import dev.muster.api.StoredSandbox;
 import dev.muster.net.bridge.BridgeEndpoint;
 import dev.muster.net.link.SandboxLinks;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -186,7 +176,9 @@ record SandboxRecord(
                 stored.getLocal());
         return new SandboxRecord(
                 spec,
-                Optional.of(stored.getEgressAddress()).filter(text -> !text.isEmpty()).map(Ipv4::parse),
+                Optional.of(stored.getEgressAddress())
+                        .filter(text -> !text.isEmpty())
+                        .map(Ipv4::parse),
                 stored.getHostPortsList(),
                 stored.getDnsUdpPort(),
                 stored.getDnsTcpPort(),

@@ -5,7 +5,6 @@ import dev.muster.api.StoredSandbox;
 import dev.muster.host.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -17,18 +16,17 @@ import java.util.TreeMap;
  */
 public final class SandboxRecords {
     private static final System.Logger LOG = System.getLogger(SandboxRecords.class.getName());
-    
 
     private final Path directory;
 
     public SandboxRecords(Path runDir) {
         this.directory = directory(runDir);
-}
+    }
 
-/** Each file in it is a {@link StoredSandbox}, and is named after the sandbox's id. */
-public static Path directory(Path runDir) {
-return runDir.resolve("sandbox-records");
-}
+    /** Each file in it is a {@link StoredSandbox}, and is named after the sandbox's id. */
+    public static Path directory(Path runDir) {
+        return runDir.resolve("sandbox-records");
+    }
 
     /** All readable records by sandbox id. An unreadable one is logged and deleted: its sandbox will be recreated. */
     SortedMap<String, SandboxRecord> load() {
@@ -38,8 +36,7 @@ return runDir.resolve("sandbox-records");
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
                     try {
-                        if (!file.toString().endsWith(AtomicFiles.UNFINISHED)
-                                ) {
+                        if (!file.toString().endsWith(AtomicFiles.UNFINISHED)) {
                             var record = SandboxRecord.of(StoredSandbox.parseFrom(Files.readAllBytes(file)));
                             records.put(record.id(), record);
                             continue;

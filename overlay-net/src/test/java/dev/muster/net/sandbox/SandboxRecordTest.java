@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.LocalAttachments;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Map;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -15,12 +11,16 @@ import dev.muster.net.ClusterTables;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Leftovers;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SandboxRecordTest {
     private static final SandboxSpec SPEC = new SandboxSpec(
@@ -45,8 +45,14 @@ final class SandboxRecordTest {
     void everyRecordIsReadAsItWasWritten(@TempDir Path runDir) {
         var ports = List.of(
                 SPEC.hostPorts().getFirst().toBuilder().setPublishedPort(40000).build());
-        var full = new SandboxRecord(SPEC.with(LocalAttachments.newBuilder().addNames("web").build()), Optional.of(Ipv4.parse("172.18.0.2")), ports, 40001, 40002, true);
-        
+        var full = new SandboxRecord(
+                SPEC.with(LocalAttachments.newBuilder().addNames("web").build()),
+                Optional.of(Ipv4.parse("172.18.0.2")),
+                ports,
+                40001,
+                40002,
+                true);
+
         var bare = new SandboxRecord(
                 new SandboxSpec("t", "", List.of(), List.of(), List.of(), List.of(), List.of(), false),
                 Optional.empty(),
@@ -55,22 +61,20 @@ final class SandboxRecordTest {
                 2,
                 false);
         var records = new SandboxRecords(runDir);
-assertThat(records.load()).isEmpty();
-records.put(full);
-records.put(bare);
-assertThat(records.load()).isEqualTo(Map.of("task1", full, "t", bare));
-}
+        assertThat(records.load()).isEmpty();
+        records.put(full);
+        records.put(bare);
+        assertThat(records.load()).isEqualTo(Map.of("task1", full, "t", bare));
+    }
 
-@Test
-void deletesRecordsThatItCannotRead(@TempDir Path runDir) throws IOException {
-var directory = Files.createDirectories(SandboxRecords.directory(runDir));
-Files.writeString(directory.resolve("empty"), "");
-Files.writeString(directory.resolve("damaged"), "something else");
-assertThat(new SandboxRecords(runDir).load()).isEmpty();
-assertThat(directory).isEmptyDirectory();
-}
-
-
+    @Test
+    void deletesRecordsThatItCannotRead(@TempDir Path runDir) throws IOException {
+        var directory = Files.createDirectories(SandboxRecords.directory(runDir));
+        Files.writeString(directory.resolve("empty"), "");
+        Files.writeString(directory.resolve("damaged"), "something else");
+        assertThat(new SandboxRecords(runDir).load()).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+    }
 
     private static SandboxSpec in(String... networks) {
         var attachments = Stream.of(networks)
@@ -92,7 +96,6 @@ assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    
     void fillsTheContainersFiles() {
         var record = new SandboxRecord(SPEC, Optional.empty(), List.of(), 1, 2, false);
         var host = new ResolvConf(List.of(), List.of("corp.example"), List.of("rotate"));

@@ -1,11 +1,9 @@
 package dev.muster.dial;
 
-import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
-import java.net.SocketAddress;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 
 /** The daemon's setting for proxies, which all of its outgoing requests follow. */
@@ -17,17 +15,12 @@ public interface Proxies {
     Optional<HttpProxy> to(URI address);
 
     /** Where this setting names no proxy, the JVM's own counts. */
-    default ProxySelector selector() {
-        return new ProxySelector() {
-            @Override
-            public List<Proxy> select(URI address) {
-                return to(address)
-                        .map(proxy -> List.of(new Proxy(Proxy.Type.HTTP, proxy.address())))
-                        .orElseGet(() -> ProxySelector.getDefault().select(address));
-            }
-
-            @Override
-            public void connectFailed(URI address, SocketAddress proxy, IOException failure) {}
-        };
+    default Proxies orThoseOfTheJvm() {
+        return address -> to(address)
+                .or(() -> ProxySelector.getDefault().select(address).stream()
+                        .limit(1)
+                        .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
+                        .map(proxy -> new HttpProxy((InetSocketAddress) proxy.address(), ""))
+                        .findFirst());
     }
 }

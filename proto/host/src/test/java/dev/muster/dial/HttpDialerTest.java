@@ -11,8 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client runs in a process of its own, with the properties of the daemon's launcher and with its own host names. */
+/** The client runs in a process of its own, with its own host names. */
 class HttpDialerTest {
     private static final String PASSWORD = "secret";
 
@@ -48,8 +46,9 @@ class HttpDialerTest {
             try (var dialer = HttpDialer.withHostAuthorities(Duration.ofSeconds(60), Proxies.NONE)) {
                 for (String url : urls) {
                     try {
-                        var response = dialer.send(URI.create(url), HttpRequest.newBuilder(), BodyHandlers.ofString());
-                        System.out.println(HttpDialer.uri(response) + " " + response.body());
+                        var response = dialer.fetch(ClientRequest.get(URI.create(url)), Duration.ofSeconds(60), 100);
+                        System.out.println(response.uri() + " "
+                                + new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
                     } catch (IOException e) {
                         System.out.println(e.getMessage());
                     }
@@ -93,9 +92,11 @@ class HttpDialerTest {
         assertThat(get(
                         "127.0.0.3 both.test\n::1 six.test both.test\n",
                         "http://six.test:" + port,
+                        "http://[::1]:" + port,
                         "http://both.test:" + port))
                 .containsExactly(
                         "http://six.test:%d six.test:%d".formatted(port, port),
+                        "http://[::1]:%d [::1]:%d".formatted(port, port),
                         "http://both.test:%d both.test:%d".formatted(port, port));
     }
 
@@ -154,9 +155,12 @@ class HttpDialerTest {
     }
 
     private List<String> get(String hosts, String... urls) throws IOException {
-        var arguments = new ArrayList<>(Files.readAllLines(Path.of("../../deploy/bin/musterd")).stream()
-                .map(String::strip)
-                .filter(line -> line.startsWith("-Djdk.http"))
+        var arguments = new ArrayList<String>();
+
+        // The package's runtime has only these modules.
+        arguments.addAll(Files.readAllLines(Path.of("../../deploy/dist/runtime.sh")).stream()
+                .filter(line -> line.startsWith("modules="))
+                .map(line -> "--limit-" + line)
                 .toList());
         arguments.add("-Djdk.net.hosts.file=" + Files.writeString(directory.resolve("hosts"), hosts));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path"), Client.class.getName()));

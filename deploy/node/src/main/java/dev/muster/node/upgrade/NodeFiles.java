@@ -14,14 +14,16 @@ public final class NodeFiles {
     private NodeFiles() {}
 
     /**
+     * Runs all conversions.
+     *
      * @param runDir holds the files that last only until the host is restarted
      * @throws UncheckedIOException if a file cannot be converted. The daemon must not start then.
      */
     public static void convert(Path dataDir, Path runDir) {
         try {
             deleteRehearsalGroup(dataDir);
-        SandboxTexts.convert(runDir);
-} catch (IOException e) {
+            SandboxTexts.convert(runDir);
+        } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot convert the files of an earlier version of Muster in " + dataDir + " and " + runDir + ": "
                             + e + ". Fix that, and start musterd again",

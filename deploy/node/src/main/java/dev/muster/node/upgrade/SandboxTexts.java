@@ -52,7 +52,8 @@ final class SandboxTexts {
     /** A damaged text does not stop the daemon: only its container loses its network, as with a damaged record. */
     private static void convert(Path text, Path record) throws IOException {
         try {
-            AtomicFiles.replaceWithoutSync(record, parse(new String(Files.readAllBytes(text), UTF_8)).toByteArray());
+            AtomicFiles.replaceWithoutSync(
+                    record, parse(new String(Files.readAllBytes(text), UTF_8)).toByteArray());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | InvalidProtocolBufferException e) {
             LOG.log(System.Logger.Level.WARNING, "deleting unreadable " + text + ": " + e.getMessage());
         }
@@ -100,7 +101,8 @@ final class SandboxTexts {
             case "resolver" ->
                 sandbox.setDnsUdpPort(Integer.parseInt(values.get(0))).setDnsTcpPort(Integer.parseInt(values.get(1)));
             case "links" -> sandbox.addAllLinks(values);
-            case "local" -> sandbox.setLocal(LocalAttachments.parseFrom(Base64.getDecoder().decode(values.get(0))));
+            case "local" ->
+                sandbox.setLocal(LocalAttachments.parseFrom(Base64.getDecoder().decode(values.get(0))));
             case "zones" -> sandbox.setZones(true);
             default -> throw new IllegalArgumentException("it has the unknown line \"" + keyword + "\"");
         }

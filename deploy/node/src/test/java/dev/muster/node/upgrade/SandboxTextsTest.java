@@ -95,14 +95,16 @@ class SandboxTextsTest {
     @Test
     void convertsTheTextsOfTheDevelopmentBuilds() throws IOException {
         assertThat(converted(FIRST_BUILD)).isEqualTo(SANDBOX);
-        assertThat(converted(SECOND_BUILD)).isEqualTo(SANDBOX.toBuilder().setZones(true).build());
+        assertThat(converted(SECOND_BUILD))
+                .isEqualTo(SANDBOX.toBuilder().setZones(true).build());
     }
 
     @Test
     void convertsTheTextOfTheReleases() throws IOException {
         assertThat(converted(RELEASED))
                 .isEqualTo(SANDBOX.toBuilder()
-                        .setHostPorts(0, PORT.toBuilder().setPublishedPort(40000).setHostIp("192.0.2.7"))
+                        .setHostPorts(
+                                0, PORT.toBuilder().setPublishedPort(40000).setHostIp("192.0.2.7"))
                         .clearLinks()
                         .addAllLinks(List.of("egress", "-", "net1"))
                         .setLocal(LocalAttachments.newBuilder().addNames("web"))
@@ -123,7 +125,11 @@ class SandboxTextsTest {
                 resolver 1 2
                 links
                 """))
-                .isEqualTo(StoredSandbox.newBuilder().setId("task1").setDnsUdpPort(1).setDnsTcpPort(2).build());
+                .isEqualTo(StoredSandbox.newBuilder()
+                        .setId("task1")
+                        .setDnsUdpPort(1)
+                        .setDnsTcpPort(2)
+                        .build());
     }
 
     @Test

@@ -87,7 +87,7 @@ record LayerDownload(
         }
     }
 
-    /** The JDK's client has no timeout for bodies; closing the body ends a blocked read. */
+    /** The HTTP client has no timeout for bodies; closing the body ends a blocked read. */
     private void breakWhenStalled(CountedInput body) {
         for (long before = body.count(); Sleep.trySleep(STALL_LIMIT); before = body.count()) {
             if (body.count() - before < STALL_BYTES) {

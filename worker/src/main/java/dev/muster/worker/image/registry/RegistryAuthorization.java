@@ -3,13 +3,13 @@ package dev.muster.worker.image.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.text.LetterCase;
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
+import dev.muster.dial.ServerResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class RegistryAuthorization {
      *
      * @throws RegistryRefusal if the token service gives no token, and the host offers no other way
      */
-    boolean answer(HttpResponse<?> response) throws IOException, InterruptedException {
+    boolean answer(ServerResponse response) throws IOException, InterruptedException {
         Optional<String> before = header;
         Optional<RegistryRefusal> refusal = Optional.empty();
         for (String challenge : response.headers().allValues("WWW-Authenticate")) {
@@ -56,8 +56,7 @@ final class RegistryAuthorization {
                 answer = Optional.of(password.basic());
             } else if (scheme.equals("bearer")) {
                 try {
-                    answer = token(HttpDialer.uri(response), parameters(challenge))
-                            .map(token -> "Bearer " + token);
+                    answer = token(response.uri(), parameters(challenge)).map(token -> "Bearer " + token);
                 } catch (RegistryRefusal e) {
                     refusal = Optional.of(e);
                 }
@@ -97,21 +96,22 @@ final class RegistryAuthorization {
                 withQuery(realm, query + "&account=" + encoded(password.user()));
             default -> withQuery(realm, query);
         };
-        HttpResponse<InputStream> response = RegistryRequests.follow(first, false, uri -> {
-            var request = HttpRequest.newBuilder().timeout(RegistrySession.ANSWER_LIMIT);
+        ServerResponse response = RegistryRequests.follow(first, false, uri -> {
+            var request = ClientRequest.get(uri);
             boolean named = RegistryRequests.origin(uri).equals(RegistryRequests.origin(realm));
             if (named && credentials instanceof RegistryCredentials.Password password) {
-                request.header("Authorization", password.basic());
+                request = request.withHeader("Authorization", password.basic());
             } else if (named && credentials instanceof RegistryCredentials.IdentityToken identity) {
-                request.header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(HttpRequest.BodyPublishers.ofString(
-                                "grant_type=refresh_token&client_id=muster&refresh_token=" + encoded(identity.token())
-                                        + "&" + query));
+                request = ClientRequest.post(
+                        uri,
+                        "application/x-www-form-urlencoded",
+                        "grant_type=refresh_token&client_id=muster&refresh_token=" + encoded(identity.token()) + "&"
+                                + query);
             } else if (purpose == RegistryPurpose.LOGIN && !named) {
                 throw new IOException(
                         "its token service redirects to " + uri.getAuthority() + ", which gets no credentials");
             }
-            return requests.send(uri, request);
+            return requests.send(request, RegistrySession.ANSWER_LIMIT);
         });
         if (response.statusCode() != 200) {
             throw new RegistryRefusal(

@@ -1,9 +1,8 @@
 package dev.muster.worker.image.registry;
 
+import dev.muster.dial.ServerResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -27,7 +26,7 @@ final class RegistryBusy extends IOException {
     }
 
     /** Throws if the response asks for a pause. */
-    static void check(HttpResponse<InputStream> response) throws RegistryBusy {
+    static void check(ServerResponse response) throws RegistryBusy {
         Optional<Duration> retryAfter = retryAfter(response.headers());
         if (response.statusCode() == 429 || (response.statusCode() == 503 && retryAfter.isPresent())) {
             throw new RegistryBusy("too many requests (" + RegistryRefusal.reason(response) + ")", retryAfter);

@@ -13,7 +13,6 @@ import dev.muster.worker.image.registry.RegistryEndpoint.ClientKey;
 import dev.muster.worker.image.registry.RegistryEndpoint.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +34,11 @@ import java.util.stream.Stream;
  * needs no configuration: it is tried with https, then with plain http.
  */
 public final class RegistryHosts {
+    /** A token (RFC 9110, 5.6.2), except the headers that the HTTP client controls. */
+    private static final Pattern HEADER_NAME = Pattern.compile(
+            "(?i)(?!(connection|content-length|expect|transfer-encoding|upgrade)$)[\\w!#$%&'*+.^`|~-]+");
+
+    private static final Pattern HEADER_VALUE = Pattern.compile("[\\t\\x20-\\x7e\\x80-\\xff]*");
 
     private static final Set<String> ENDPOINT_KEYS =
             Set.of("capabilities", "ca", "client", "skip_verify", "override_path", "header", "dial_timeout");
@@ -251,11 +255,13 @@ public final class RegistryHosts {
         Map<String, List<String>> result = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> each : node.properties()) {
             List<String> values = texts(each.getValue());
-            try {
-                values.forEach(value -> HttpRequest.newBuilder().header(each.getKey(), value));
-            } catch (IllegalArgumentException e) {
-                throw wrong(file, "header '" + each.getKey() + "' cannot be set: " + e.getMessage());
+            if (!HEADER_NAME.matcher(each.getKey()).matches()) {
+                throw wrong(file, "header '" + each.getKey() + "' cannot be set: the name is invalid or reserved");
             }
+            if (!values.stream().allMatch(HEADER_VALUE.asMatchPredicate())) {
+                throw wrong(file, "header '" + each.getKey() + "' cannot be set: a value has an invalid character");
+            }
+
             result.put(each.getKey(), values);
         }
         return result;

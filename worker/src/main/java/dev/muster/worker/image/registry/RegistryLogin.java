@@ -1,10 +1,9 @@
 package dev.muster.worker.image.registry;
 
+import dev.muster.dial.ServerResponse;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLException;
@@ -33,7 +32,7 @@ final class RegistryLogin {
                 continue;
             }
             try {
-                HttpResponse<InputStream> response = session.enter();
+                ServerResponse response = session.enter();
                 if (response.statusCode() == 200) {
                     response.body().close();
                     return;

@@ -2,9 +2,9 @@ package dev.muster.worker.image.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.dial.ServerResponse;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ public final class RegistryRefusal extends IOException {
     }
 
     /** The message in an error body, in the form of registries, of Docker Hub or of OAuth. Closes the body. */
-    static String reason(HttpResponse<InputStream> response) {
+    static String reason(ServerResponse response) {
         try (InputStream body = response.body()) {
             JsonNode json =
                     new ObjectMapper().readTree(ShortResponse.read(body, MAX_BODY_BYTES, RegistrySession.ANSWER_LIMIT));

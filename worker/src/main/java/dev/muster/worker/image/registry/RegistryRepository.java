@@ -4,6 +4,7 @@ import dev.muster.api.Digests;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.image.RegistryNames;
 import dev.muster.api.text.LetterCase;
+import dev.muster.dial.ServerResponse;
 import dev.muster.host.Backoff;
 import dev.muster.host.DurationText;
 import dev.muster.oci.MediaTypes;
@@ -18,10 +19,8 @@ import dev.muster.worker.image.registry.RegistryPauses.Pause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +75,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     /** The digest that a tag stands for now. */
     public String digest(String reference) throws InterruptedException {
         return ask(Capability.RESOLVE, "manifest " + reference, session -> {
-            HttpResponse<InputStream> response =
-                    session.send("HEAD", "manifests/" + reference, Map.of("Accept", ACCEPT));
+            ServerResponse response = session.send("HEAD", "manifests/" + reference, Map.of("Accept", ACCEPT));
             response.body().close();
             Optional<String> digest = response.headers().firstValue("Docker-Content-Digest");
             if (response.statusCode() == 200
@@ -96,7 +94,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     }
 
     private Document get(RegistrySession session, String reference) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = session.send("GET", "manifests/" + reference, Map.of("Accept", ACCEPT));
+        ServerResponse response = session.send("GET", "manifests/" + reference, Map.of("Accept", ACCEPT));
         require(session, response, 200);
         byte[] bytes;
         try (InputStream body = response.body()) {
@@ -120,7 +118,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     /** All tags of the repository, if they are not too many for one answer. */
     public List<String> tags() throws InterruptedException {
         return ask(Capability.RESOLVE, "tags", session -> {
-            HttpResponse<InputStream> response = session.send("GET", "tags/list", Map.of());
+            ServerResponse response = session.send("GET", "tags/list", Map.of());
             require(session, response, 200);
             try (InputStream body = response.body()) {
                 byte[] bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
@@ -170,7 +168,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     private BlobStream open(RegistrySession session, String digest, long offset)
             throws IOException, InterruptedException {
         Map<String, String> range = offset > 0 ? Map.of("Range", "bytes=" + offset + "-") : Map.of();
-        HttpResponse<InputStream> response = session.send("GET", "blobs/" + digest, range);
+        ServerResponse response = session.send("GET", "blobs/" + digest, range);
         if (response.statusCode() == 206) {
             return new BlobStream(response.body(), offset);
         }
@@ -179,7 +177,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
     }
 
     /** Fails with the registry's error message unless the response has this status. */
-    public void require(RegistrySession session, HttpResponse<InputStream> response, int wanted) {
+    public void require(RegistrySession session, ServerResponse response, int wanted) {
         if (response.statusCode() != wanted) {
             throw refused(session, new RegistryRefusal(response.statusCode(), RegistryRefusal.reason(response)), false);
         }
@@ -277,7 +275,7 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
             return attempt.ask(session);
         } catch (ConnectException
                 | SSLException
-                | HttpTimeoutException
+                | SocketTimeoutException
                 | UnknownHostException
                 | RegistryBusy
                 | RegistryRefusal e) {
@@ -305,11 +303,9 @@ public final class RegistryRepository implements IndexSearch.Source<InterruptedE
             var problem = RegistryTls.explain(e, session.endpoint().host(), hosts.ownFolder(ref.registry()));
             reason = "no trusted TLS connection: " + problem.reason();
             remedy = problem.remedy();
-        } else if (e instanceof HttpTimeoutException) {
+        } else if (e instanceof SocketTimeoutException) {
             reason = "it does not respond in time";
-        } else if (e instanceof UnknownHostException
-                || e.getCause() instanceof UnresolvedAddressException
-                || (e.getCause() != null && e.getCause().getCause() instanceof UnresolvedAddressException)) {
+        } else if (e instanceof UnknownHostException) {
             reason = "its name cannot be resolved";
         } else {
             reason = e.getMessage() == null || e.getMessage().isBlank()

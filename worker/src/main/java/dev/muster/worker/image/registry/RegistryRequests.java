@@ -1,11 +1,11 @@
 package dev.muster.worker.image.registry;
 
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
+import dev.muster.dial.ServerResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,14 +20,12 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
     /** One request, which can be sent to any address. */
     @FunctionalInterface
     interface Hop {
-        HttpResponse<InputStream> send(URI uri) throws IOException, InterruptedException;
+        ServerResponse send(URI uri) throws IOException, InterruptedException;
     }
 
     /** Sends one request; the caller closes the body. */
-    HttpResponse<InputStream> send(URI uri, HttpRequest.Builder request) throws IOException, InterruptedException {
-        request.header("User-Agent", "muster");
-
-        return http.send(uri, request, HttpResponse.BodyHandlers.ofInputStream());
+    ServerResponse send(ClientRequest request, Duration timeout) throws IOException, InterruptedException {
+        return http.send(request, timeout);
     }
 
     /**
@@ -35,9 +33,8 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
      *
      * @param checked whether the answer is verified against a digest
      */
-    static HttpResponse<InputStream> follow(URI first, boolean checked, Hop hop)
-            throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = hop.send(first);
+    static ServerResponse follow(URI first, boolean checked, Hop hop) throws IOException, InterruptedException {
+        ServerResponse response = hop.send(first);
         for (int hops = 0; isRedirect(response); hops++) {
             response.body().close();
             if (hops == MAX_REDIRECTS) {
@@ -50,8 +47,8 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
     }
 
     /** Only 307 and 308 ask for a write to be repeated (RFC 9110, 15.4). */
-    private static boolean isRedirect(HttpResponse<?> response) {
-        String method = response.request().method();
+    private static boolean isRedirect(ServerResponse response) {
+        String method = response.method();
         return switch (response.statusCode()) {
             case 307, 308 -> true;
             case 301, 302, 303 -> method.equals("GET") || method.equals("HEAD");
@@ -59,11 +56,8 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
         };
     }
 
-    static URI location(HttpResponse<?> response, boolean checked) throws IOException {
-        return target(
-                HttpDialer.uri(response),
-                response.headers().firstValue("Location").orElse(""),
-                checked);
+    static URI location(ServerResponse response, boolean checked) throws IOException {
+        return target(response.uri(), response.headers().firstValue("Location").orElse(""), checked);
     }
 
     /** The target of a redirect. Plain http is allowed for content that is verified against its digest. */

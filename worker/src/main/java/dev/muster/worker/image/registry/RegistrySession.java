@@ -1,17 +1,15 @@
 package dev.muster.worker.image.registry;
 
 import dev.muster.api.image.ImageReference;
+import dev.muster.dial.ClientRequest;
+import dev.muster.dial.ServerResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * Sends requests to one endpoint for one repository. Answers authentication challenges, also those of a host to which
@@ -86,7 +84,7 @@ public final class RegistrySession {
      *
      * @param path below the repository: "manifests/latest"
      */
-    public HttpResponse<InputStream> send(String method, String path, Map<String, String> headers)
+    public ServerResponse send(String method, String path, Map<String, String> headers)
             throws IOException, InterruptedException {
         URI uri = URI.create(endpoint.base() + "/" + repository + "/" + path
                 + (path.contains("?") ? namespace.replace('?', '&') : namespace));
@@ -99,7 +97,7 @@ public final class RegistrySession {
     }
 
     /** Only authenticates; the caller closes the body. */
-    HttpResponse<InputStream> enter() throws IOException, InterruptedException {
+    ServerResponse enter() throws IOException, InterruptedException {
         return RegistryRequests.follow(URI.create(endpoint.base() + "/"), false, next -> {
             if (!isEndpoint(next)) {
                 throw new IOException("it redirects to " + RegistryRequests.origin(next) + ": log in there");
@@ -112,33 +110,31 @@ public final class RegistrySession {
      * Uploads content to the registry; the caller closes the response body.
      *
      * @param target a path below the repository, such as "blobs/uploads/", or a location from an earlier response
-     * @param body created again if the request is repeated
      */
-    HttpResponse<InputStream> upload(
-            String method, URI target, Map<String, String> headers, Supplier<HttpRequest.BodyPublisher> body)
+    ServerResponse upload(String method, URI target, Map<String, String> headers, ClientRequest.Body body)
             throws IOException, InterruptedException {
         URI uri = URI.create(endpoint.base() + "/" + repository + "/").resolve(target);
-        Outgoing outgoing = new Outgoing(method, headers, UPLOAD_LIMIT, body);
+        Outgoing outgoing = new Outgoing(method, headers, UPLOAD_LIMIT, Optional.of(body));
         return RegistryRequests.follow(uri, false, next -> admitted(next, outgoing));
     }
 
     /** A request without its address. */
     private record Outgoing(
-            String method, Map<String, String> headers, Duration atMost, Supplier<HttpRequest.BodyPublisher> body) {
+            String method, Map<String, String> headers, Duration atMost, Optional<ClientRequest.Body> body) {
         static Outgoing withoutBody(String method, Map<String, String> headers) {
-            return new Outgoing(method, headers, ANSWER_LIMIT, HttpRequest.BodyPublishers::noBody);
+            return new Outgoing(method, headers, ANSWER_LIMIT, Optional.empty());
         }
     }
 
     /** Sends a request. Repeats it if the registry requires credentials, or if another request has got new ones. */
-    private HttpResponse<InputStream> admitted(URI uri, Outgoing outgoing) throws IOException, InterruptedException {
+    private ServerResponse admitted(URI uri, Outgoing outgoing) throws IOException, InterruptedException {
         RegistryAuthorization authorization = byOrigin.computeIfAbsent(
                 RegistryRequests.origin(uri),
                 _ -> new RegistryAuthorization(requests, credentials(uri), repository, purpose));
         boolean renewed = true;
         while (true) {
             Optional<String> before = authorization.header();
-            HttpResponse<InputStream> response = sendOnce(uri, outgoing, before);
+            ServerResponse response = sendOnce(uri, outgoing, before);
             if (response.statusCode() != 401 || !renewed) {
                 return response;
             }
@@ -168,17 +164,16 @@ public final class RegistrySession {
                 : new RegistryCredentials.None();
     }
 
-    private HttpResponse<InputStream> sendOnce(URI uri, Outgoing outgoing, Optional<String> authorization)
+    private ServerResponse sendOnce(URI uri, Outgoing outgoing, Optional<String> authorization)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder()
-                .timeout(outgoing.atMost())
-                .method(outgoing.method(), outgoing.body().get());
-        outgoing.headers().forEach(request::header);
         Map<String, List<String>> configured = isEndpoint(uri) ? endpoint.headers() : Map.of();
-        configured.forEach((name, values) -> values.forEach(value -> request.header(name, value)));
-        if (configured.keySet().stream().noneMatch(each -> each.equalsIgnoreCase("authorization"))) {
-            authorization.ifPresent(each -> request.header("Authorization", each));
+        var request = new ClientRequest(
+                        outgoing.method(), uri, List.copyOf(outgoing.headers().entrySet()), outgoing.body())
+                .withHeaders(configured);
+        if (authorization.isPresent()
+                && configured.keySet().stream().noneMatch(each -> each.equalsIgnoreCase("authorization"))) {
+            request = request.withHeader("Authorization", authorization.get());
         }
-        return requests.send(uri, request);
+        return requests.send(request, outgoing.atMost());
     }
 }

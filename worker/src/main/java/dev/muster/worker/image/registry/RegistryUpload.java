@@ -1,5 +1,7 @@
 package dev.muster.worker.image.registry;
 
+import dev.muster.dial.ClientRequest;
+import dev.muster.dial.ServerResponse;
 import dev.muster.worker.image.format.Document;
 import dev.muster.worker.image.format.ImageDocuments;
 import dev.muster.worker.image.format.ImageDocuments.Descriptor;
@@ -7,9 +9,6 @@ import dev.muster.worker.image.registry.RegistryEndpoint.Capability;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,7 +19,7 @@ public record RegistryUpload(RegistryRepository repository) {
 
     public boolean has(String digest) throws InterruptedException {
         return repository.ask(Capability.PUSH, "blob " + digest, session -> {
-            HttpResponse<InputStream> response = session.send("HEAD", "blobs/" + digest, Map.of());
+            ServerResponse response = session.send("HEAD", "blobs/" + digest, Map.of());
             // An account that may create the repository may not be allowed to read it yet.
             if (!Set.of(401, 403, 404).contains(response.statusCode())) {
                 repository.require(session, response, 200);
@@ -35,9 +34,8 @@ public record RegistryUpload(RegistryRepository repository) {
         repository.ask(Capability.PUSH, "an upload", session -> {
             URI place = begin(session);
             URI target = URI.create(place + (place.getRawQuery() == null ? "?" : "&") + "digest=" + blob.digest());
-            Supplier<BodyPublisher> body =
-                    () -> BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(content), blob.size());
-            HttpResponse<InputStream> response = session.upload("PUT", target, BLOB, body);
+            var body = new ClientRequest.Body(blob.size(), content);
+            ServerResponse response = session.upload("PUT", target, BLOB, body);
             repository.require(session, response, 201);
             response.body().close();
             return blob;
@@ -45,8 +43,8 @@ public record RegistryUpload(RegistryRepository repository) {
     }
 
     private URI begin(RegistrySession session) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response =
-                session.upload("POST", URI.create("blobs/uploads/"), BLOB, BodyPublishers::noBody);
+        ServerResponse response =
+                session.upload("POST", URI.create("blobs/uploads/"), BLOB, ClientRequest.Body.of(new byte[0]));
         repository.require(session, response, 202);
         response.body().close();
         return RegistryRequests.location(response, false);
@@ -55,11 +53,11 @@ public record RegistryUpload(RegistryRepository repository) {
     /** Uploads a document under a tag, or under its digest. */
     public void manifest(String reference, Document document) throws InterruptedException {
         repository.ask(Capability.PUSH, "manifest " + reference, session -> {
-            HttpResponse<InputStream> response = session.upload(
+            ServerResponse response = session.upload(
                     "PUT",
                     URI.create("manifests/" + reference),
                     Map.of("Content-Type", ImageDocuments.mediaType(document)),
-                    () -> BodyPublishers.ofByteArray(document.bytes()));
+                    ClientRequest.Body.of(document.bytes()));
             repository.require(session, response, 201);
             response.body().close();
             return document;

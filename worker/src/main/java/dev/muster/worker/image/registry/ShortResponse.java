@@ -3,14 +3,14 @@ package dev.muster.worker.image.registry;
 import dev.muster.host.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpTimeoutException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reads responses that should be short: manifests, tokens, errors. The JDK's client has a timeout only for the start of
+ * Reads responses that should be short: manifests, tokens, errors. The HTTP client has a timeout only for the start of
  * a body, so a body that arrives one byte at a time would block its reader forever.
  */
 public final class ShortResponse {
@@ -20,7 +20,7 @@ public final class ShortResponse {
     /**
      * The body, or its first bytes.
      *
-     * @throws HttpTimeoutException if it has not all come in time
+     * @throws SocketTimeoutException if it has not all come in time
      */
     public static byte[] read(InputStream body, int atMostBytes, Duration atMost) throws IOException {
         CountDownLatch done = new CountDownLatch(1);
@@ -38,7 +38,7 @@ public final class ShortResponse {
         } finally {
             done.countDown();
         }
-        throw new HttpTimeoutException("its response did not finish within " + DurationText.exact(atMost));
+        throw new SocketTimeoutException("its response did not finish within " + DurationText.exact(atMost));
     }
 
     /** Closing the body ends a blocked read. */

@@ -30,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,8 +166,7 @@ class RegistryClientTest {
 
     @Test
     void aProxyOnTheWayToHttpsIsToldTheHostAndTheProxysPassword() throws Exception {
-        String flag = "jdk.http.auth.tunneling.disabledSchemes";
-        Assumptions.assumeTrue("".equals(System.getProperty(flag)), "musterd's flag -D" + flag + "= is not set");
+
         ImageReference ref = ImageReference.parse("registry.test:5000/team/app:1");
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

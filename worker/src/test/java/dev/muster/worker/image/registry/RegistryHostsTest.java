@@ -137,8 +137,8 @@ class RegistryHostsTest {
             host("b.example.com", "dial_timeout = \"" + wrong + "\"");
             assertThatThrownBy(() -> endpoints("b.example.com")).hasMessageContaining("dial_timeout = \"" + wrong);
         }
-        host("c.example.com", "[header]\nhost = \"other\"");
-        assertThatThrownBy(() -> endpoints("c.example.com")).hasMessageContaining("header 'host'");
+        host("c.example.com", "[header]\ncontent-length =  \"other\"");
+        assertThatThrownBy(() -> endpoints("c.example.com")).hasMessageContaining("header 'content-length'");
     }
 
     @Test

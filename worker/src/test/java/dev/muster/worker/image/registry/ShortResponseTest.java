@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpTimeoutException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -56,6 +56,6 @@ class ShortResponseTest {
     @Test
     void isGivenUpWhenItDoesNotEnd() {
         assertThatThrownBy(() -> ShortResponse.read(new Trickle(), 9, Duration.ofMillis(1)))
-                .isInstanceOf(HttpTimeoutException.class);
+                .isInstanceOf(SocketTimeoutException.class);
     }
 }

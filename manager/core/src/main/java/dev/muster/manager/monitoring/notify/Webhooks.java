@@ -6,18 +6,18 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.Secret;
 import dev.muster.api.text.ShownText;
 import dev.muster.api.text.SyntaxFailure;
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.route.RouteSecrets;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
@@ -62,25 +62,21 @@ public record Webhooks(Outbound outbound, Duration timeout) {
 
     /** Posts in the format of Slack's incoming webhooks. Returns why the receiver has not taken the text. */
     public Optional<Failure> post(Secret secret, String text) {
-        return call(
-                secret,
-                HttpRequest.newBuilder()
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(json(text))));
+        return call(secret, url -> ClientRequest.post(url, "application/json", json(text)));
     }
 
     /** Makes a GET request. Returns why it has failed. */
     public Optional<Failure> ping(Secret secret) {
-        return call(secret, HttpRequest.newBuilder());
+        return call(secret, ClientRequest::get);
     }
 
-    private Optional<Failure> call(Secret secret, HttpRequest.Builder request) {
+    private Optional<Failure> call(Secret secret, Function<URI, ClientRequest> request) {
         var url = url(secret);
         if (url.isEmpty()) {
             return failure(secret.hasSpec() ? problem(secret).orElseThrow() : "the secret does not exist");
         }
         try {
-            int status = send(url.get(), request.timeout(timeout));
+            int status = send(request.apply(url.get()));
             return status / 100 == 2
                     ? Optional.empty()
                     : Optional.of(new Failure(
@@ -90,7 +86,7 @@ public record Webhooks(Outbound outbound, Duration timeout) {
             return failure(
                     switch (e) {
                         case UnknownHostException _ -> "the host name has no address";
-                        case HttpTimeoutException _ -> "the request timed out";
+                        case SocketTimeoutException _ -> "the request timed out";
                         case ConnectException _ -> "no connection to the receiver";
                         case SSLException _ ->
                             "TLS has failed: check that the managers trust the receiver's certificate";
@@ -107,9 +103,10 @@ public record Webhooks(Outbound outbound, Duration timeout) {
         return Optional.of(new Failure(text, false));
     }
 
-    private int send(URI url, HttpRequest.Builder request) throws IOException, InterruptedException {
-        try (var dialer = HttpDialer.withHostAuthorities(timeout, outbound.proxies())) {
-            var response = dialer.send(url, request, HttpResponse.BodyHandlers.ofInputStream());
+    private int send(ClientRequest request) throws IOException, InterruptedException {
+        // A first address that does not answer leaves half of the time for the next.
+        try (var dialer = HttpDialer.withHostAuthorities(timeout.dividedBy(2), outbound.proxies())) {
+            var response = dialer.send(request, timeout);
             // Not read: the timeout does not cover it.
             response.body().close();
             return response.statusCode();

@@ -1,20 +1,25 @@
 package dev.muster.manager.route.certificates;
 
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
 import dev.muster.dial.HttpProxy;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.DefaultConnection;
@@ -48,9 +53,11 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
         return retryAfter;
     }
 
+    /** acme4j only passes its client on to the connections, which do not use it here. */
     @Override
+    @SuppressWarnings("NullAway")
     public HttpClient createHttpClient(NetworkSettings settings) {
-        return dialer.client();
+        return null;
     }
 
     @Override
@@ -62,7 +69,7 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
                 var request = httpConnector.createRequestBuilder(url);
                 content.accept(request);
                 status = 0;
-                var response = send(request);
+                var response = send(request.build(), settings.getTimeout());
                 lastResponse = response;
                 status = response.statusCode();
                 retryAfter = getRetryAfter().orElse(Instant.EPOCH);
@@ -70,15 +77,66 @@ final class AcmeTransport extends GenericAcmeProvider implements AutoCloseable {
         };
     }
 
-    private HttpResponse<InputStream> send(HttpRequest.Builder request) throws IOException {
-
-        HttpResponse.BodyHandler<InputStream> whole = _ -> HttpResponse.BodySubscribers.mapping(
-                HttpResponse.BodySubscribers.ofByteArray(), ByteArrayInputStream::new);
+    private HttpResponse<InputStream> send(HttpRequest request, Duration timeout) throws IOException {
         try {
-            return dialer.send(request.build().uri(), request, HttpResponse.BodyHandlers.limiting(whole, MAX_BYTES));
+            var sent = new ClientRequest(
+                            request.method(),
+                            request.uri(),
+                            List.of(),
+                            request.bodyPublisher().map(AcmeTransport::body))
+                    .withHeaders(request.headers().map());
+            var response = dialer.fetch(sent, timeout, MAX_BYTES);
+            return new Response(request, request.uri(), response.statusCode(), response.headers(), response.body());
+
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the request timed out", e);
+        }
+    }
+
+    /** acme4j's bodies are strings in memory, so this does not block. */
+    private static ClientRequest.Body body(HttpRequest.BodyPublisher publisher) {
+        var bytes = HttpResponse.BodySubscribers.ofByteArray();
+        publisher.subscribe(new Flow.Subscriber<ByteBuffer>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                bytes.onSubscribe(subscription);
+            }
+
+            @Override
+            public void onNext(ByteBuffer part) {
+                bytes.onNext(List.of(part));
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                bytes.onError(failure);
+            }
+
+            @Override
+            public void onComplete() {
+                bytes.onComplete();
+            }
+        });
+        return ClientRequest.Body.of(bytes.getBody().toCompletableFuture().join());
+    }
+
+    /** A response in the form of the JDK's client, which acme4j reads. */
+    private record Response(HttpRequest request, URI uri, int statusCode, HttpHeaders headers, InputStream body)
+            implements HttpResponse<InputStream> {
+        @Override
+        public Optional<HttpResponse<InputStream>> previousResponse() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<SSLSession> sslSession() {
+            return Optional.empty();
+        }
+
+        @Override
+        public HttpClient.Version version() {
+            return HttpClient.Version.HTTP_1_1;
         }
     }
 

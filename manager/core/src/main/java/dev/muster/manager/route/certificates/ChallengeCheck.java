@@ -2,14 +2,16 @@ package dev.muster.manager.route.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.dial.ClientRequest;
+import dev.muster.dial.HttpDialer;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.Proxy;
-import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,12 +21,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Requests a challenge as the authority will, from each address of a name. The result quotes nothing of an answer but
- * its status, because any user who deploys chooses the name. Like the authority, and unlike {@code SocketHttp}, it
- * speaks HTTP/1.1. Blocks; any thread.
+ * its status, because any user who deploys chooses the name. Blocks; any thread.
  *
  * @param resolver gives no addresses for an unknown name
  */
@@ -35,7 +35,6 @@ record ChallengeCheck(Function<String, List<InetAddress>> resolver, int port, Du
     private static final String TOKEN = "muster-checks-this-name-before-it-orders-it";
     private static final int MAX_ADDRESSES = 16;
     private static final int MAX_BYTES = 8192;
-    private static final Pattern STATUS = Pattern.compile("HTTP/1[.][01] (\\d{3})");
 
     private static List<InetAddress> resolve(String host) {
         try {
@@ -54,10 +53,12 @@ record ChallengeCheck(Function<String, List<InetAddress>> resolver, int port, Du
         if (addresses.isEmpty()) {
             return "the name has no address";
         }
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var client = HttpDialer.plain(timeout);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var results = threads.invokeAll(
                     addresses.stream()
-                            .<Callable<Optional<String>>>map(address -> () -> request(address, host, thumbprint))
+                            .<Callable<Optional<String>>>map(
+                                    address -> () -> request(client, address, host, thumbprint))
                             .toList(),
                     timeout.toMillis(),
                     TimeUnit.MILLISECONDS);
@@ -76,26 +77,26 @@ record ChallengeCheck(Function<String, List<InetAddress>> resolver, int port, Du
     }
 
     /** The problem, or "". Absent if this host cannot tell, as one without IPv6 cannot for such an address. */
-    private Optional<String> request(InetAddress address, String host, String thumbprint) {
-        boolean connected = false;
-        try (var socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address, port));
-            connected = true;
-            socket.getOutputStream()
-                    .write(("GET /.well-known/acme-challenge/" + TOKEN + " HTTP/1.1\r\nHost: " + host
-                                    + "\r\nConnection: close\r\n\r\n")
-                            .getBytes(UTF_8));
-            var answer = new String(socket.getInputStream().readNBytes(MAX_BYTES), UTF_8);
-            var status = STATUS.matcher(answer);
-            return Optional.of(
-                    answer.contains(TOKEN + "." + thumbprint)
-                            ? ""
-                            : "another server responds on " + place(address)
-                                    + (status.lookingAt() ? ", with status " + status.group(1) : ""));
-        } catch (ConnectException | NoRouteToHostException _) {
-            return Optional.of(place(address) + " is closed");
+    private Optional<String> request(HttpDialer client, InetAddress address, String host, String thumbprint)
+            throws InterruptedException {
+        var url = URI.create("http://" + NetUtil.toSocketAddressString(NetUtil.toAddressString(address), port)
+                + "/.well-known/acme-challenge/" + TOKEN);
+        try {
+            var response = client.send(ClientRequest.get(url).withHeader("Host", host), timeout);
+            try (var body = response.body()) {
+                return Optional.of(
+                        new String(body.readNBytes(MAX_BYTES), UTF_8).contains(TOKEN + "." + thumbprint)
+                                ? ""
+                                : "another server responds on " + place(address) + ", with status "
+                                        + response.statusCode());
+            }
+        } catch (ConnectException e) {
+            boolean closed = e.getCause() instanceof ConnectException || e.getCause() instanceof NoRouteToHostException;
+            return closed ? Optional.of(place(address) + " is closed") : Optional.empty();
+        } catch (SocketException | SocketTimeoutException _) {
+            return Optional.of(place(address) + " does not respond");
         } catch (IOException _) {
-            return connected ? Optional.of(place(address) + " does not respond") : Optional.empty();
+            return Optional.of("another server responds on " + place(address));
         }
     }
 

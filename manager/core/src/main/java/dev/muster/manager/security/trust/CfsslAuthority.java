@@ -1,20 +1,20 @@
 package dev.muster.manager.security.trust;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ExternalCa;
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
 import dev.muster.dial.Proxies;
+import dev.muster.dial.ServerResponse;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -22,6 +22,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -80,8 +81,7 @@ public final class CfsslAuthority implements ExternalAuthority {
 
     @Override
     public void reach(ExternalCa authority, X509Certificate root) {
-        var request = HttpRequest.newBuilder().method("HEAD", HttpRequest.BodyPublishers.noBody());
-        send(authority, root, request, HttpResponse.BodyHandlers.discarding());
+        send(authority, root, url -> new ClientRequest("HEAD", url));
     }
 
     private static ObjectNode body(ExternalCa authority, byte[] request) {
@@ -91,14 +91,8 @@ public final class CfsslAuthority implements ExternalAuthority {
     }
 
     private List<X509Certificate> post(ExternalCa authority, X509Certificate root, ObjectNode body) {
-        var request = HttpRequest.newBuilder()
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
-        var response = send(
-                authority,
-                root,
-                request,
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_ANSWER_BYTES));
+        var response = send(authority, root, url -> ClientRequest.post(url, "application/json", body.toString()));
+
         try {
             var answer = JSON.readTree(response.body());
             if (!answer.path("success").asBoolean()) {
@@ -107,7 +101,7 @@ public final class CfsslAuthority implements ExternalAuthority {
             }
             return Pem.readCertificates(
                     answer.path("result").path("certificate").asText().getBytes(StandardCharsets.US_ASCII));
-        } catch (JsonProcessingException | PkiFailure e) {
+        } catch (IOException | PkiFailure e) {
             throw TrustFailure.temporary("the external CA at " + authority.getUrl() + " does not respond like cfssl"
                     + " (HTTP " + response.statusCode() + "): is this the URL of its sign endpoint?");
         }
@@ -122,11 +116,11 @@ public final class CfsslAuthority implements ExternalAuthority {
         return messages.isEmpty() ? "no reason given" : String.join("; ", messages);
     }
 
-    private <T> HttpResponse<T> send(
-            ExternalCa authority, X509Certificate root, HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
+    private ServerResponse send(ExternalCa authority, X509Certificate root, Function<URI, ClientRequest> request) {
         var tls = tls(root);
-        try (var dialer = new HttpDialer(tls, TIMEOUT, proxies)) {
-            return dialer.send(URI.create(authority.getUrl()), request.timeout(TIMEOUT), body);
+        // A first address that does not answer leaves half of the time for the next.
+        try (var dialer = new HttpDialer(tls, TIMEOUT.dividedBy(2), proxies)) {
+            return dialer.fetch(request.apply(URI.create(authority.getUrl())), TIMEOUT, MAX_ANSWER_BYTES);
         } catch (IOException | IllegalArgumentException e) {
             throw TrustFailure.temporary(
                     "the external CA at " + authority.getUrl() + " cannot be reached: " + reason(e));
@@ -138,7 +132,7 @@ public final class CfsslAuthority implements ExternalAuthority {
 
     private static String reason(Throwable failure) {
         var cause = failure;
-        while (cause.getCause() != null) {
+        while (cause.getCause() != null && !(cause instanceof ConnectException)) {
             cause = cause.getCause();
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

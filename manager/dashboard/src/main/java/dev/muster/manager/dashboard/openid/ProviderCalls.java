@@ -4,18 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.dial.ClientRequest;
 import dev.muster.dial.HttpDialer;
 import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,8 +120,8 @@ final class ProviderCalls {
         form.put("redirect_uri", arrival);
         form.put("client_id", settings.client());
         form.put("code_verifier", verifier);
-        var request =
-                HttpRequest.newBuilder(addresses.token()).header("Content-Type", "application/x-www-form-urlencoded");
+        var headers = new HashMap<String, List<String>>();
+
         settings.secret().ifPresent(secret -> {
             if (addresses.byForm()) {
                 form.put("client_secret", secret.get());
@@ -130,12 +129,13 @@ final class ProviderCalls {
                 // Okta refuses a request that names the client twice.
                 form.remove("client_id");
                 String pair = encoded(settings.client()) + ":" + encoded(secret.get());
-                request.header(
+                headers.put(
                         "Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+                        List.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8))));
             }
         });
-        HttpResponse<String> answer = send(request.POST(HttpRequest.BodyPublishers.ofString(form(form))));
+        Answer answer = send(ClientRequest.post(addresses.token(), "application/x-www-form-urlencoded", form(form))
+                .withHeaders(headers));
         JsonNode document = json(answer.body());
         if (answer.statusCode() != 200 || document.path("id_token").asText().isEmpty()) {
             String why = document.path("error_description")
@@ -167,23 +167,26 @@ final class ProviderCalls {
     }
 
     private String get(URI address, Optional<String> access) {
-        var request = HttpRequest.newBuilder(address).GET();
-        access.ifPresent(token -> request.header("Authorization", "Bearer " + token));
-        HttpResponse<String> answer = send(request);
+        var request = ClientRequest.get(address);
+        Answer answer = send(access.map(token -> request.withHeader("Authorization", "Bearer " + token))
+                .orElse(request));
+
         if (answer.statusCode() != 200) {
             throw broken(address + " responds with HTTP " + answer.statusCode());
         }
         return answer.body();
     }
 
-    private HttpResponse<String> send(HttpRequest.Builder request) {
-        URI address = request.build().uri();
-        Optional<HttpProxy> proxy = proxyTo(address);
-        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, _ -> proxy)) {
-            return client.send(
-                    address,
-                    request.timeout(TIMEOUT).header("Accept", "application/json"),
-                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
+    private record Answer(int statusCode, String body) {}
+
+    private Answer send(ClientRequest request) {
+        Optional<HttpProxy> proxy = proxyTo(request.uri());
+        // A first address that does not answer leaves half of the time for the next.
+        try (var client = HttpDialer.withHostAuthorities(TIMEOUT.dividedBy(2), _ -> proxy)) {
+            var response = client.fetch(request.withHeader("Accept", "application/json"), TIMEOUT, MAX_BYTES);
+            return new Answer(
+                    response.statusCode(), new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
+
         } catch (IOException e) {
             throw broken((e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage())
                     + proxy.map(one -> " (through the proxy " + one + "; musterd --no-proxy sets exceptions)")
