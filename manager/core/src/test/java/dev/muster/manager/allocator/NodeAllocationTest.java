@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Availability;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ class NodeAllocationTest {
     }
 
     private void start(TaskState end, RestartPolicy.Condition restart) {
-        cluster.agents().image("short", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(10), end));
+        cluster.agents().image("short", new Behaviour.Ends(Duration.ofSeconds(10), end));
         var spec = Specs.image(Specs.on(Specs.replicated("app", 1), "front"), "short");
         spec.getTaskBuilder().getRestartBuilder().setCondition(restart);
         cluster.create(spec);

@@ -17,10 +17,10 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.Volume;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Seeds;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.StackDeploys;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class RandomChangesTest {
     @Test
     void nothingIsGoneInSilence() {
         cluster.nodes(1);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         cluster.node(
                 cluster.state().nodes().firstKey(),
                 node -> node.setDescription(node.getDescription().toBuilder().addAllVolumes(VOLUMES)));

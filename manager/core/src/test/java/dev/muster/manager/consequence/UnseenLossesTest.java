@@ -19,9 +19,9 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.write.CurrentActor;
 import dev.muster.manager.storage.StorageCluster;
@@ -136,7 +136,7 @@ class UnseenLossesTest {
     @ParameterizedTest
     @ValueSource(strings = {"update", "canary", "pre_start"})
     void anAutomaticRollbackThatEndsTheBackupsLeavesAWarning(String failing) {
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         update(database("data", Map.of()), true);
         var spec = database("data", BACKUP);
         switch (failing) {

@@ -9,9 +9,9 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,7 +157,7 @@ class PlacementScenarioTest {
             node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", id);
             cluster.put(node.build());
         }
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         var spec = Specs.image(Specs.replicated("web", 1), "bad");
         if (!spread.isEmpty()) {
             spec.getTaskBuilder().getPlacementBuilder().addSpread(spread);

@@ -181,7 +181,7 @@ class AutoscaleScenarioTest {
     @Test
     void anAutomaticRollbackKeepsTheCount() {
         var web = steady(1, 4, "max=6,cpu=0.5");
-        web.cluster.agents().image("bad", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(60), TaskState.TASK_FAILED));
+        web.cluster.agents().image("bad", new Behaviour.Ends(Duration.ofSeconds(60), TaskState.TASK_FAILED));
         web.cluster.update(
                 "web",
                 spec -> Specs.image(spec, "bad")

@@ -30,7 +30,7 @@ class CanaryScenarioTest {
 
     private void trial(String settings, boolean routed) {
         cluster.nodes(3);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         var spec = Specs.image(Specs.replicated("web", 3), "v1");
         spec.getAnnotationsBuilder().putLabels("muster.canary", settings);
         if (routed) {

@@ -33,10 +33,10 @@ class DependencyScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("broken", new ToyAgents.Behaviour.FailsToStart())
-                .image("stuck", new ToyAgents.Behaviour.Hangs())
-                .image("migrates", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_COMPLETE))
-                .image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED));
+                .image("broken", new Behaviour.FailsToStart())
+                .image("stuck", new Behaviour.Hangs())
+                .image("migrates", new Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_COMPLETE))
+                .image("fails", new Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED));
     }
 
     private static ServiceSpec.Builder waiting(ServiceSpec.Builder spec, String other, Condition condition) {
@@ -203,8 +203,8 @@ class DependencyScenarioTest {
     @CsvSource({"2, PAUSE", "40, PAUSE", "40, ROLLBACK", "40, CONTINUE"})
     void afterAFailedMigrationTheOldVersionRunsOnAndIsRestarted(int seconds, UpdateConfig.FailureAction action) {
         cluster.agents()
-                .image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(seconds), TaskState.TASK_FAILED))
-                .image("quick", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+                .image("fails", new Behaviour.Ends(Duration.ofSeconds(seconds), TaskState.TASK_FAILED))
+                .image("quick", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
         cluster.create(
                 migration("migrates").setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(action)));
         cluster.create(waiting(Specs.replicated("web", 1), "migration", Condition.COMPLETED));

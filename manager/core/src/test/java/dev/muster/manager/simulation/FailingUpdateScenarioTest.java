@@ -29,9 +29,9 @@ class FailingUpdateScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("shaky", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED))
-                .image("stuck", new ToyAgents.Behaviour.Hangs());
+                .image("bad", new Behaviour.FailsToStart())
+                .image("shaky", new Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED))
+                .image("stuck", new Behaviour.Hangs());
     }
 
     @Test
@@ -101,7 +101,7 @@ class FailingUpdateScenarioTest {
     @CsvSource({"TASK_COMPLETE, 1, false", "TASK_FAILED, 1, true", "TASK_COMPLETE, 2, true"})
     void aShortRunThatAnUpdateStartsIsNoProblemUnlessItFailsOrLeavesSlotsOut(
             TaskState end, int replicas, boolean problem) {
-        cluster.agents().image("short", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), end));
+        cluster.agents().image("short", new Behaviour.Ends(Duration.ofSeconds(1), end));
         var spec = Specs.replicated("web", replicas).setUpdate(Specs.update(1, Duration.ofSeconds(3)));
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         cluster.create(spec);
@@ -192,7 +192,7 @@ class FailingUpdateScenarioTest {
         spec.getTaskBuilder().setRestart(Specs.restart(RestartPolicy.Condition.NONE, Duration.ZERO, 0));
         cluster.create(spec);
         cluster.run(Duration.ofSeconds(5));
-        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("v1", new Behaviour.FailsToStart());
         web.updateTo("bad");
         assertThat(web.status()).isNotIn(UpdateStatus.State.UPDATING, UpdateStatus.State.ROLLBACK_STARTED);
         assertThat(cluster.tasks("web").size()).isLessThan(10);
@@ -220,7 +220,7 @@ class FailingUpdateScenarioTest {
                                 Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.ROLLBACK)),
                         "v2"));
         cluster.run(Web.LONG);
-        cluster.agents().image("v2", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("v2", new Behaviour.FailsToStart());
         cluster.update("web", spec -> Specs.image(spec, "v3"));
         cluster.run(Web.LONG);
         cluster.rollBack("web");
@@ -255,7 +255,7 @@ class FailingUpdateScenarioTest {
         assertThat(web.images()).isEmpty();
         assertThat(cluster.service("web").getUpdateStatus().getMessage())
                 .isEqualTo("update in progress; it waits for a task of this version to run");
-        cluster.agents().image("bad", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("bad", new Behaviour.Runs());
         cluster.run(Web.LONG);
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
         assertThat(cluster.service("web").getUpdateStatus().getMessage())
@@ -266,7 +266,7 @@ class FailingUpdateScenarioTest {
     @CsvSource({"STOP_FIRST,CONTINUE,0", "START_FIRST,CONTINUE,0", "STOP_FIRST,PAUSE,1", "START_FIRST,ROLLBACK,1"})
     void theOldVersionStaysWhileAllowedFailuresAreAllThatAnUpdateHas(
             UpdateConfig.Order order, UpdateConfig.FailureAction action, float ratio) {
-        cluster.agents().image("rejected", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("rejected", new Behaviour.IsRejected());
         web.create(
                 2,
                 Specs.update(1, Duration.ZERO)
@@ -281,7 +281,7 @@ class FailingUpdateScenarioTest {
         assertThat(web.images()).containsExactly("v1", "v1");
         assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
 
-        cluster.agents().image("rejected", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("rejected", new Behaviour.Runs());
         cluster.run(Web.LONG);
         assertThat(web.images()).containsExactly("rejected", "rejected");
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
@@ -297,7 +297,7 @@ class FailingUpdateScenarioTest {
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(Duration.ofSeconds(4));
         assertThat(web.images()).containsExactly("v1");
-        cluster.agents().image("bad", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("bad", new Behaviour.Runs());
         cluster.run(Duration.ofMinutes(1));
         assertThat(web.images()).containsExactly("bad");
     }

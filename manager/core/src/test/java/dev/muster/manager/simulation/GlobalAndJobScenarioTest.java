@@ -28,8 +28,8 @@ class GlobalAndJobScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("batch", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(4), TaskState.TASK_COMPLETE))
-                .image("bad", new ToyAgents.Behaviour.FailsToStart());
+                .image("batch", new Behaviour.Ends(Duration.ofSeconds(4), TaskState.TASK_COMPLETE))
+                .image("bad", new Behaviour.FailsToStart());
     }
 
     @Test
@@ -98,7 +98,7 @@ class GlobalAndJobScenarioTest {
 
     @Test
     void aFailedGlobalTaskIsRestartedOnItsNode() {
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_FAILED));
+        cluster.agents().image("v1", new Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_FAILED));
         cluster.create(Specs.global("agent"));
         cluster.run(Duration.ofSeconds(40));
         assertThat(nodes("agent")).containsExactly("node1", "node2", "node3");
@@ -183,7 +183,7 @@ class GlobalAndJobScenarioTest {
     @Test
     void aJobsTaskNeverRunsBesideTheOneWhosePlaceItTakes() {
         cluster.agents()
-                .image("batch", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_COMPLETE))
+                .image("batch", new Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_COMPLETE))
                 .times(Duration.ofSeconds(1), Duration.ofSeconds(8));
         cluster.create(job(1, 2));
         cluster.always(() -> assertThat(cluster.tasks("job"))

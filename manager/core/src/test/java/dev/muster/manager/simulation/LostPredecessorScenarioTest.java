@@ -24,7 +24,7 @@ class LostPredecessorScenarioTest {
         cluster.replace(cluster.state().cluster().orElseThrow().toBuilder()
                 .setSpec(ClusterSpec.newBuilder().setTaskHistoryLimit(historyLimit))
                 .build());
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v2", new Behaviour.Hangs());
         web.create(1, Specs.update(1, Duration.ZERO).setOrder(order));
         web.change(spec -> Specs.constrained(Specs.image(spec, "v2"), "node.id == node3"));
         cluster.crash(web.running().getFirst());
@@ -33,7 +33,7 @@ class LostPredecessorScenarioTest {
     }
 
     private void theUpdateCompletesWhenItCan() {
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("v2", new Behaviour.Runs());
         cluster.nodeState("node3", NodeState.NODE_READY);
         cluster.availability("node3", Availability.AVAILABILITY_ACTIVE);
         cluster.run(A_WHILE);
@@ -47,7 +47,7 @@ class LostPredecessorScenarioTest {
         for (int millis = 0; millis < 3000; millis += 250) {
             var own = new Simulation(8);
             own.nodes(2);
-            own.agents().image("gone", new ToyAgents.Behaviour.IsRejected());
+            own.agents().image("gone", new Behaviour.IsRejected());
             new Web(own).create(1, Specs.update(1, Duration.ZERO));
             own.update("web", spec -> Specs.image(spec, "v2"));
             if (rollback) {
@@ -89,7 +89,7 @@ class LostPredecessorScenarioTest {
     @CsvSource({"STOP_FIRST,0", "STOP_FIRST,1", "START_FIRST,0", "START_FIRST,1"})
     void whenThePreparationFailsAndTheHistoryIsShort(UpdateConfig.Order order, long historyLimit) {
         crashDuringPreparation(order, historyLimit);
-        cluster.agents().image("v2", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("v2", new Behaviour.IsRejected());
         cluster.run(A_WHILE);
         assertThat(web.images()).containsExactly("v1");
 
@@ -101,10 +101,10 @@ class LostPredecessorScenarioTest {
     @EnumSource(names = {"STOP_FIRST", "START_FIRST"})
     void whenAFurtherUpdateFailsToo(UpdateConfig.Order order) {
         crashDuringPreparation(order, 5);
-        cluster.agents().image("v3", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v3", new Behaviour.Hangs());
         web.change(spec -> Specs.image(spec, "v3"));
-        cluster.agents().image("v2", new ToyAgents.Behaviour.IsRejected());
-        cluster.agents().image("v3", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("v2", new Behaviour.IsRejected());
+        cluster.agents().image("v3", new Behaviour.IsRejected());
         cluster.run(A_WHILE);
         assertThat(web.images()).containsExactly("v1");
     }

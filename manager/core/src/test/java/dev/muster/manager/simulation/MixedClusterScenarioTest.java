@@ -90,7 +90,7 @@ class MixedClusterScenarioTest {
     @Test
     void aGlobalJobIsCompleteWithoutTheNodesThatCannotRunIt() {
         joinArm();
-        cluster.agents().image("batch", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(4), TaskState.TASK_COMPLETE));
+        cluster.agents().image("batch", new Behaviour.Ends(Duration.ofSeconds(4), TaskState.TASK_COMPLETE));
         var job = Specs.service("job").setGlobalJob(GlobalJobMode.getDefaultInstance());
         cluster.create(Specs.builtFor(Specs.image(job, "batch"), "arm64"));
         cluster.run(LONG);

@@ -97,7 +97,7 @@ class MoveScenarioTest {
         spec.getTaskBuilder().setRestart(Specs.restart(RestartPolicy.Condition.ON_FAILURE, Duration.ofSeconds(5), 1));
         cluster.create(spec);
         cluster.run(Duration.ofSeconds(5));
-        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("v1", new Behaviour.FailsToStart());
         cluster.availability(web.running().getFirst().getNodeId(), Availability.AVAILABILITY_DRAIN);
         cluster.run(Web.LONG);
         assertThat(web.running()).isEmpty();
@@ -133,10 +133,10 @@ class MoveScenarioTest {
         cluster.nodes(3);
         web.create(1, startFirst(1));
         var old = web.running().getFirst();
-        cluster.agents().image("v1", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("v1", new Behaviour.IsRejected());
         cluster.availability(old.getNodeId(), Availability.AVAILABILITY_DRAIN);
         cluster.run(Duration.ofSeconds(2));
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("v1", new Behaviour.Runs());
         // An unrelated change to the drained node.
         cluster.node(old.getNodeId(), node -> Specs.labelled(node, "why", "repair"));
         cluster.settle();

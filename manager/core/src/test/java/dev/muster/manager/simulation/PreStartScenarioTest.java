@@ -39,8 +39,8 @@ class PreStartScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("migrates", new ToyAgents.Behaviour.Ends(MIGRATION, TaskState.TASK_COMPLETE))
-                .image("fails", new ToyAgents.Behaviour.Ends(MIGRATION, TaskState.TASK_FAILED));
+                .image("migrates", new Behaviour.Ends(MIGRATION, TaskState.TASK_COMPLETE))
+                .image("fails", new Behaviour.Ends(MIGRATION, TaskState.TASK_FAILED));
         cluster.always(() -> {
             var hooks = cluster.state().tasks().values().stream()
                     .filter(task -> Hooks.isPreStart(task) && TaskStates.holds(task))
@@ -190,7 +190,7 @@ class PreStartScenarioTest {
         cluster.run(A_WHILE);
         assertThat(message()).startsWith("update paused: pre_start step 2 has failed");
         assertThat(images()).containsExactly("v1");
-        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(MIGRATION, TaskState.TASK_COMPLETE));
+        cluster.agents().image("fails", new Behaviour.Ends(MIGRATION, TaskState.TASK_COMPLETE));
         cluster.update("web", spec -> spec);
         cluster.run(A_WHILE);
         assertThat(runs.values()).extracting(Task::getHookStep).containsExactly(0, 1, 1);

@@ -38,9 +38,9 @@ class PreparedUpdateScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("gone", new ToyAgents.Behaviour.IsRejected())
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("stuck", new ToyAgents.Behaviour.Hangs());
+                .image("gone", new Behaviour.IsRejected())
+                .image("bad", new Behaviour.FailsToStart())
+                .image("stuck", new Behaviour.Hangs());
     }
 
     private static UpdateConfig.Builder oneByOne() {
@@ -159,7 +159,7 @@ class PreparedUpdateScenarioTest {
             cluster.nodeState(old.getNodeId(), NodeState.NODE_DOWN);
         }
         cluster.run(A_WHILE);
-        cluster.agents().image("stuck", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("stuck", new Behaviour.IsRejected());
         cluster.run(A_WHILE);
         assertThat(web.images()).containsExactly("v1");
         assertThat(ids()).doesNotContain(old.getId());
@@ -178,7 +178,7 @@ class PreparedUpdateScenarioTest {
         web.change(next -> Specs.image(next, "stuck"));
         cluster.crash(web.running().getFirst());
         cluster.run(A_WHILE);
-        cluster.agents().image("stuck", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("stuck", new Behaviour.IsRejected());
         cluster.run(A_WHILE);
         assertThat(web.running()).isEmpty();
     }
@@ -189,7 +189,7 @@ class PreparedUpdateScenarioTest {
         cluster.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(8));
         web.change(spec -> Specs.image(spec, "stuck"));
         assertThat(web.images()).containsExactly("v1");
-        cluster.agents().image("stuck", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("stuck", new Behaviour.Runs());
         cluster.trace().restart(cluster.now());
         cluster.run(A_WHILE);
         assertThat(cluster.trace().text()).startsWith("""
@@ -236,7 +236,7 @@ class PreparedUpdateScenarioTest {
     @Test
     void aDrainWaitsAMinuteForThePreparation() {
         web.create(1, oneByOne());
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v1", new Behaviour.Hangs());
         cluster.trace().restart(cluster.now());
         cluster.availability(web.running().getFirst().getNodeId(), Availability.AVAILABILITY_DRAIN);
         cluster.run(A_WHILE);

@@ -41,9 +41,9 @@ class RandomScenarioTest {
         cluster.network("front");
         cluster.network("back");
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("gone", new ToyAgents.Behaviour.IsRejected())
-                .image("shaky", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(7), TaskState.TASK_FAILED));
+                .image("bad", new Behaviour.FailsToStart())
+                .image("gone", new Behaviour.IsRejected())
+                .image("shaky", new Behaviour.Ends(Duration.ofSeconds(7), TaskState.TASK_FAILED));
         cluster.settle();
         cluster.always(() -> promises(cluster.state()));
         for (int i = 0; i < STEPS; i++) {

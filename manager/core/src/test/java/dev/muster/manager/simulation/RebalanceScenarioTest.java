@@ -118,7 +118,7 @@ class RebalanceScenarioTest {
     @CsvSource({"STOP_FIRST, true", "STOP_FIRST, false", "START_FIRST, true", "START_FIRST, false"})
     void oldTasksStayIfANewOneCannotBePrepared(UpdateConfig.Order order, boolean hangs) {
         crowded(automatic(4).setUpdate(Specs.update(1, Duration.ZERO).setOrder(order)));
-        cluster.agents().image("v1", hangs ? new ToyAgents.Behaviour.Hangs() : new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("v1", hangs ? new Behaviour.Hangs() : new Behaviour.IsRejected());
         cluster.always(() -> assertThat(spread()).containsExactly(4, 0, 0));
         cluster.run(LONG);
         var ended = cluster.service("web").getRebalance();

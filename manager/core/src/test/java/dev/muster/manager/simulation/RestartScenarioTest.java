@@ -29,7 +29,7 @@ class RestartScenarioTest {
 
     @Test
     void restartsAFailedTaskInItsSlotAfterTheDelay() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_FAILED));
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_FAILED));
         cluster.create(restarting(RestartPolicy.Condition.ANY, Duration.ofSeconds(5), 0));
         cluster.run(Duration.ofSeconds(30));
         assertThat(cluster.trace().text()).isEqualTo("""
@@ -48,7 +48,7 @@ class RestartScenarioTest {
 
     @Test
     void givesASlotUpAfterTheAttemptsOfItsPolicy() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("crash", new Behaviour.FailsToStart());
         cluster.create(restarting(RestartPolicy.Condition.ON_FAILURE, Duration.ofSeconds(5), 3));
         cluster.run(LONG);
         assertThat(cluster.tasks("web"))
@@ -66,7 +66,7 @@ class RestartScenarioTest {
 
     @Test
     void aTaskThatSucceededIsRestartedOnlyIfThePolicySaysAny() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
         cluster.create(restarting(RestartPolicy.Condition.ON_FAILURE, Duration.ofSeconds(5), 0));
         cluster.run(LONG);
         assertThat(cluster.tasks("web")).hasSize(1);
@@ -126,7 +126,7 @@ class RestartScenarioTest {
 
     @Test
     void aChangedRestartPolicyReplacesNothingAndGoesForWhatRuns() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_FAILED));
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(30), TaskState.TASK_FAILED));
         cluster.create(restarting(RestartPolicy.Condition.ANY, Duration.ofSeconds(5), 0));
         cluster.run(Duration.ofSeconds(5));
         cluster.trace().restart(cluster.now());
@@ -196,7 +196,7 @@ class RestartScenarioTest {
 
     @Test
     void keepsAsMuchHistoryAsTheClusterSays() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         cluster.create(restarting(RestartPolicy.Condition.ANY, Duration.ofSeconds(5), 0));
         cluster.run(LONG);
         assertThat(cluster.tasks("web")).hasSize(5);
@@ -204,7 +204,7 @@ class RestartScenarioTest {
 
     @Test
     void keepsNoEndlessHistoryForEndlessAttempts() {
-        cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         cluster.create(restarting(RestartPolicy.Condition.ANY, Duration.ofSeconds(1), 1_000_000));
         cluster.run(LONG.multipliedBy(2));
         assertThat(cluster.tasks("web")).hasSize(101);

@@ -95,7 +95,7 @@ class RollbackDataScenarioTest extends StackScenario {
 
     @Test
     void afterAFailedMigrationTheEarlierVersionCanStartTasks() {
-        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        cluster.agents().image("fails", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         var failing = migration("fails");
         failing.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         deploy("one", afterMigration("v1"), migration("ends"));

@@ -17,9 +17,7 @@ class RollbackTargetScenarioTest {
     @BeforeEach
     void aWorkingVersion() {
         cluster.nodes(2);
-        cluster.agents()
-                .image("gone", new ToyAgents.Behaviour.IsRejected())
-                .image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("gone", new Behaviour.IsRejected()).image("bad", new Behaviour.FailsToStart());
         web.create(1, Specs.update(1, Duration.ZERO).setOrder(UpdateConfig.Order.START_FIRST));
         web.change(spec -> Specs.image(spec, "good"));
     }

@@ -30,7 +30,7 @@ class RunRetentionScenarioTest {
         var random = new SplittableRandom(seed);
         var cluster = new Simulation(seed);
         cluster.nodes(global ? tasks : 3);
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_COMPLETE));
+        cluster.agents().image("v1", new Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_COMPLETE));
         var spec = Specs.scheduled("job", "* * * * *", "late=1h");
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         spec.getReplicatedJobBuilder().setTotalCompletions(tasks).setMaxConcurrent(tasks);

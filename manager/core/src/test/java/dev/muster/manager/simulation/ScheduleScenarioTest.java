@@ -25,8 +25,8 @@ class ScheduleScenarioTest {
     void nodesAndImages() {
         cluster.nodes(2);
         cluster.agents()
-                .image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_COMPLETE))
-                .image("bad", new ToyAgents.Behaviour.FailsToStart());
+                .image("v1", new Behaviour.Ends(Duration.ofSeconds(10), TaskState.TASK_COMPLETE))
+                .image("bad", new Behaviour.FailsToStart());
     }
 
     private static ServiceSpec.Builder everyMinute(String image, String options) {

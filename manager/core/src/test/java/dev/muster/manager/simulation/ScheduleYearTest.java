@@ -46,7 +46,7 @@ class ScheduleYearTest {
 
     private void runsExactlyAt(String times, List<Instant> expected) {
         cluster.nodes(1);
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(5), TaskState.TASK_COMPLETE));
+        cluster.agents().image("v1", new Behaviour.Ends(Duration.ofSeconds(5), TaskState.TASK_COMPLETE));
         cluster.create(Specs.scheduled("job", times, "zone=" + BERLIN));
         var dueByTask = new LinkedHashMap<String, Instant>();
         cluster.always(() -> cluster.tasks("job").stream()

@@ -27,7 +27,6 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.image.registry.Signatures;
 import dev.muster.manager.loop.ControlLoop;
-import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.monitoring.loop.DeployReconciler;
 import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.orchestrator.update.CanaryReconciler;
@@ -59,16 +58,14 @@ import java.util.stream.Stream;
 public final class Simulation {
     public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** Steps at one instant: more means that loops undo each other's work. */
-    private static final int MAX_STEPS = 20_000;
-
     private final SplittableRandom random;
     private final LocalLog log = new LocalLog(new ClusterStates());
-    private final ToyAgents agents = new ToyAgents();
+    private final Behaviours behaviours = new Behaviours();
+    private final DirectDispatcher dispatcher = new DirectDispatcher(log, this::now, behaviours);
     private final Trace trace;
     private final UnaryOperator<ControlLoop> plant;
     private final List<Runnable> checks = new ArrayList<>();
-    private List<LoopDriver> drivers = List.of();
+    private SimulatedTerm term;
     private Instant now = START;
 
     /** What the proxies have reported to the leader. */
@@ -93,11 +90,22 @@ public final class Simulation {
                         .setAnnotations(Annotations.newBuilder().setName("ingress"))
                         .setIngress(true))
                 .build());
-        changeLeader();
+        term = elect();
     }
 
-    public ToyAgents agents() {
-        return agents;
+    /** What tasks do on all agents. */
+    public Behaviours agents() {
+        return behaviours;
+    }
+
+    public SimulatedAgent agent(String nodeId) {
+        return dispatcher.agent(nodeId);
+    }
+
+    /** The node's agent starts again, and looks for the containers of its tasks. */
+    public void resumeAgent(String nodeId) {
+        dispatcher.resume(nodeId);
+        trace.collect(now);
     }
 
     public Control control() {
@@ -139,12 +147,13 @@ public final class Simulation {
 
     /** New drivers, which know nothing: what a new leader begins with. */
     public void changeLeader() {
-        drivers.forEach(LoopDriver::close);
-        var leadership = log.elect();
-        drivers = loops(_ -> canaryCounts).stream()
-                .map(loop -> new LoopDriver(
-                        plant.apply(loop), log.states(), leadership.proposer(), () -> now, random.split()))
-                .toList();
+        term.close();
+        term = elect();
+    }
+
+    private SimulatedTerm elect() {
+        var loops = loops(_ -> canaryCounts).stream().map(plant).toList();
+        return new SimulatedTerm(loops, log.states(), log.elect().proposer(), this::now, random);
     }
 
     /** The managers continue from an earlier state. */
@@ -329,12 +338,7 @@ public final class Simulation {
 
     /** Lets everything happen that is due now. */
     public void settle() {
-        for (int steps = 0; step(); steps++) {
-            checks.forEach(Runnable::run);
-            if (steps > MAX_STEPS) {
-                throw new AssertionError("the loops do not come to rest at " + now);
-            }
-        }
+        term.settle(_ -> trace.collect(now), this::passAgents, () -> checks.forEach(Runnable::run));
     }
 
     /** Lets time pass, from one event to the next. */
@@ -349,21 +353,14 @@ public final class Simulation {
         settle();
     }
 
-    private boolean step() {
-        boolean acted = false;
-        for (var driver : drivers) {
-            acted |= driver.step();
-            trace.collect(now);
-        }
-        acted |= agents.act(state(), log, now);
+    private boolean passAgents() {
+        boolean changed = dispatcher.pass();
         trace.collect(now);
-        return acted;
+        return changed;
     }
 
     private Optional<Instant> nextEvent() {
-        return Stream.concat(
-                        drivers.stream().map(LoopDriver::nextWakeup).flatMap(Optional::stream),
-                        agents.nextEvent(state()).stream())
+        return Stream.concat(term.nextWakeup().stream(), dispatcher.nextEvent().stream())
                 .min(Instant::compareTo);
     }
 

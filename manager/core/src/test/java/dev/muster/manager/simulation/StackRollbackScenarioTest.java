@@ -116,7 +116,7 @@ class StackRollbackScenarioTest extends StackScenario {
 
     @Test
     void aVersionThatCrashesAfterSomeSecondsHasNotSucceeded() {
-        cluster.agents().image("crashes", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(8), TaskState.TASK_FAILED));
+        cluster.agents().image("crashes", new Behaviour.Ends(Duration.ofSeconds(8), TaskState.TASK_FAILED));
         deploy("one", service("api", "crashes"));
         assertThat(history()).containsExactly("1 failed");
     }

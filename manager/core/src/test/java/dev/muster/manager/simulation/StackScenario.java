@@ -27,9 +27,9 @@ abstract class StackScenario {
     void begin() {
         cluster.nodes(2);
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("ends", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE))
-                .image("ends-too", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+                .image("bad", new Behaviour.FailsToStart())
+                .image("ends", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE))
+                .image("ends-too", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
     }
 
     static ServiceSpec.Builder service(String name, String image) {

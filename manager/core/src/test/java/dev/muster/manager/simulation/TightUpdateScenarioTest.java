@@ -91,12 +91,12 @@ class TightUpdateScenarioTest {
                 .tasksDesired(TaskState.TASK_READY)
                 .iterator()
                 .next();
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v2", new Behaviour.Hangs());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(Duration.ofSeconds(1));
 
         cluster.crash(waiting);
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("v2", new Behaviour.Runs());
         cluster.run(Web.LONG);
 
         assertThat(web.images()).containsExactly("v2");
@@ -123,7 +123,7 @@ class TightUpdateScenarioTest {
     void aPlaceThatIsTakenMeanwhileIsMadeByTheOldTask() {
         cluster.create(limited(Specs.replicated("web", 2).setUpdate(startFirst())));
         cluster.run(Duration.ofSeconds(5));
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v2", new Behaviour.Hangs());
         cluster.update("web", spec -> Specs.image(spec, "v2"));
         cluster.run(Duration.ofSeconds(5));
         // The third node had a place for the first new task; it is gone before that runs.
@@ -132,7 +132,7 @@ class TightUpdateScenarioTest {
                 .findFirst()
                 .orElseThrow()
                 .getNodeId();
-        cluster.agents().image("v2", new ToyAgents.Behaviour.Runs());
+        cluster.agents().image("v2", new Behaviour.Runs());
         cluster.availability(third, Availability.AVAILABILITY_DRAIN);
         cluster.run(Web.LONG);
         assertThat(web.images()).containsExactly("v2", "v2");

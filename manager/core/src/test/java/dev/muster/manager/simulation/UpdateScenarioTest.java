@@ -22,9 +22,9 @@ class UpdateScenarioTest {
     void threeNodes() {
         cluster.nodes(3);
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("shaky", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED))
-                .image("stuck", new ToyAgents.Behaviour.Hangs());
+                .image("bad", new Behaviour.FailsToStart())
+                .image("shaky", new Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_FAILED))
+                .image("stuck", new Behaviour.Hangs());
     }
 
     @Test

@@ -19,8 +19,8 @@ import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.query.Counts;
 import dev.muster.manager.storage.HostFaults.Fault;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class DataSimulation {
         simulation
                 .agents()
                 .times(Duration.ofSeconds(1), Duration.ofSeconds(8))
-                .image("migrate", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_COMPLETE));
+                .image("migrate", new Behaviour.Ends(Duration.ofSeconds(3), TaskState.TASK_COMPLETE));
         simulation.put(SharedImage.newBuilder()
                 .setId(DIGEST)
                 .addBlobs(Blob.newBuilder().setDigest(DIGEST))

@@ -23,8 +23,8 @@ import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,9 +52,7 @@ class DiskFaultsTest extends DiskScenario {
 
     @Test
     void aPreStartStepThatWaitsForItsDataDoesNotBlockThePromotion() {
-        simulation
-                .agents()
-                .image("migrate", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        simulation.agents().image("migrate", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
         var home = deploy(database("10s"));
         removeService();
         home.boot(new SimulatedDisk());

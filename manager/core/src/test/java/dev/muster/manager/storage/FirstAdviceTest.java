@@ -18,8 +18,8 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Duration;
 import java.util.BitSet;
@@ -327,9 +327,7 @@ class FirstAdviceTest extends DiskScenario {
 
     @Test
     void aPreStartStepWaitsForAHomeThatIsDownAsLongAsItTakes() {
-        simulation
-                .agents()
-                .image("migrate", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        simulation.agents().image("migrate", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
         var home = deploy(withoutCopies());
         removeService();
         home.disconnect();

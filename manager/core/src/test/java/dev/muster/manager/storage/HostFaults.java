@@ -90,7 +90,7 @@ final class HostFaults {
         disks.hosts.stream().filter(other -> other.disk.readOnly).forEach(other -> other.boot(other.disk));
         host.disk.readOnly = true;
         if (host.isUp() && random.nextBoolean()) {
-            host.containers.clear();
+            host.agent().powerOff();
             host.connect();
         }
     }
@@ -147,7 +147,9 @@ final class HostFaults {
                 .toList());
         Collections.shuffle(returning, random);
         // The other hosts are switched off: nothing else stops a replaced task on a node that is cut off.
-        disks.hosts.stream().filter(host -> !host.isUp()).forEach(host -> host.containers.clear());
+        disks.hosts.stream()
+                .filter(host -> !host.isUp())
+                .forEach(host -> host.agent().powerOff());
         simulation.restore(saved);
         disks.managersRestored();
         for (var node : saved.nodes().values()) {
@@ -159,7 +161,7 @@ final class HostFaults {
             if (saved.node(host.node).isEmpty()) {
                 host.node = join("");
                 host.rejoined = true;
-                host.containers.clear();
+                host.agent().powerOff();
             }
             host.connect();
             pause.run();

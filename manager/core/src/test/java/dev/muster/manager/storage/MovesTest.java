@@ -23,8 +23,8 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -150,7 +150,7 @@ class MovesTest {
     void theTaskServesWhileAMoveWaitsForAPreStartStep(boolean alreadyCopying) {
         cluster.simulation
                 .agents()
-                .image("migrates", new ToyAgents.Behaviour.Ends(Duration.ofMinutes(2), TaskState.TASK_COMPLETE));
+                .image("migrates", new Behaviour.Ends(Duration.ofMinutes(2), TaskState.TASK_COMPLETE));
         var to = cluster.other(database(Map.of()));
         var task = cluster.task("db");
         if (alreadyCopying) {
@@ -207,7 +207,7 @@ class MovesTest {
                 .getTask()
                 .getContainer()
                 .getImage();
-        cluster.simulation.agents().image(image, new ToyAgents.Behaviour.FailsToStart());
+        cluster.simulation.agents().image(image, new Behaviour.FailsToStart());
 
         var id = cluster.move("data", to).getOperations(0).getId();
         cluster.succeed();

@@ -286,13 +286,9 @@ final class SimulatedDisks {
             var tasks = state.tasksByNode(host.node).values().stream()
                     .filter(task -> TaskStates.reached(task, TaskState.TASK_STARTING) && !TaskStates.ended(task))
                     .toList();
-            if (host.isUp()) {
-                host.containers.clear();
-                tasks.forEach(task -> host.containers.add(task.getId()));
-            }
             var used = new HashSet<String>();
             for (var task : tasks) {
-                if (Hooks.isPreStart(task) || !host.containers.contains(task.getId())) {
+                if (Hooks.isPreStart(task) || !host.agent().hasContainer(task.getId())) {
                     continue;
                 }
                 for (var volume : VolumeRecords.names(state.revision(task), task.getSlot())

@@ -5,7 +5,6 @@ import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeReport;
 import dev.muster.api.service.TaskStates;
@@ -14,6 +13,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeReports;
+import dev.muster.manager.simulation.SimulatedAgent;
 import dev.muster.manager.simulation.Simulation;
 import java.time.Instant;
 import java.util.HashMap;
@@ -27,13 +27,10 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk for its volumes, and what its node tells the managers about that disk. */
+/** The machine of a {@link SimulatedAgent}: its disk, the work on it, and what the managers are told about it. */
 final class SimulatedHost {
 
     private final Simulation simulation;
-
-    /** The ids of the tasks whose containers run. They continue while only the daemon is away. */
-    final Set<String> containers = new HashSet<>();
 
     /** The volumes that tasks or works have used since the boot. */
     final Set<String> used = new HashSet<>();
@@ -74,6 +71,10 @@ final class SimulatedHost {
         this.snapshot = disk.snapshot();
     }
 
+    SimulatedAgent agent() {
+        return simulation.agent(node);
+    }
+
     boolean isUp() {
         return simulation
                 .state()
@@ -94,13 +95,7 @@ final class SimulatedHost {
         simulation.nodeState(node, NodeState.NODE_READY);
         sent.clear();
         sentStatus = null;
-        for (var task : simulation.state().tasksByNode(node).values()) {
-            if (TaskStates.reached(task, TaskState.TASK_STARTING)
-                    && !TaskStates.ended(task)
-                    && !containers.contains(task.getId())) {
-                simulation.crash(task);
-            }
-        }
+        simulation.resumeAgent(node);
         report();
     }
 
@@ -109,7 +104,7 @@ final class SimulatedHost {
             // A real node has a directory for each operation, so it never installs what an earlier one has left.
             with.copies.keySet().removeIf(place -> place.directory().equals(SimulatedDisk.Place.INCOMING));
         }
-        containers.clear();
+        agent().powerOff();
         used.clear();
         results.clear();
         disk = with;
@@ -197,7 +192,7 @@ final class SimulatedHost {
 
     boolean uses(String volume) {
         return VolumeRecords.users(simulation.state(), List.of(volume), node).stream()
-                .anyMatch(task -> containers.contains(task.getId()));
+                .anyMatch(task -> agent().hasContainer(task.getId()));
     }
 
     /** The node's check before a start. A database that cannot write does not come up either. */

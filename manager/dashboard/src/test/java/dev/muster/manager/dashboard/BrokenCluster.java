@@ -25,9 +25,9 @@ import dev.muster.api.Volume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumePolicy;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.storage.StorageCluster;
 import dev.muster.stack.convert.Namespace;
@@ -44,7 +44,7 @@ record BrokenCluster(Simulation cluster) {
 
     /** Returns the usage that belongs to it. */
     UsageView breakOneOfEachTopic() {
-        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("bad", new Behaviour.IsRejected());
         cluster.create(Specs.service("web")
                 .setUpdate(
                         Specs.update(1, Duration.ofSeconds(5)).setFailureAction(UpdateConfig.FailureAction.ROLLBACK)));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.gate.Calls;
-import dev.muster.manager.simulation.ToyAgents;
+import dev.muster.manager.simulation.Behaviour;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ class EditorPageTest extends PagesScenario {
     private static final String EDITOR = "stacks/shop/deploy";
 
     EditorPageTest() {
-        cluster.agents().image("bad:latest", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad:latest", new Behaviour.FailsToStart());
     }
 
     private void deploy(String image, String failureAction) {

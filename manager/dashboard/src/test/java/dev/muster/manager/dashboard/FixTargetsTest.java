@@ -21,9 +21,9 @@ import dev.muster.manager.dashboard.view.cluster.Overview;
 import dev.muster.manager.dashboard.view.cluster.SetupStep;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;
@@ -241,7 +241,7 @@ class FixTargetsTest {
 
     @Test
     void aPausedUpdateIsRolledBackOrResumed() {
-        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("bad", new Behaviour.IsRejected());
         cluster.create(Specs.replicated("web", 2));
         cluster.run(MINUTE);
         cluster.update("web", spec -> Specs.image(spec, "bad"));

@@ -12,9 +12,9 @@ import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -30,8 +30,8 @@ abstract class PagesScenario {
     PagesScenario() {
         cluster.nodes(1);
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("brief", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(2), TaskState.TASK_COMPLETE));
+                .image("bad", new Behaviour.FailsToStart())
+                .image("brief", new Behaviour.Ends(Duration.ofSeconds(2), TaskState.TASK_COMPLETE));
     }
 
     String ask(String method, String path, String body) throws IOException {

@@ -20,8 +20,8 @@ import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.MigratedMounts;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.util.List;
@@ -157,7 +157,7 @@ class AfterTheMoveTest {
     @Test
     void finishKeepsTheWayBackForAServiceThatDoesNotWork() {
         lab.moveShop();
-        lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
+        lab.cluster.agents().image("db", new Behaviour.FailsToStart());
         lab.cluster.crash(lab.cluster.tasks("shop_db").getFirst());
         lab.cluster.run(Duration.ofMinutes(1));
 
@@ -335,7 +335,7 @@ class AfterTheMoveTest {
 
     @Test
     void aTimeoutOfZeroNeverSendsTheGroupBack() {
-        lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
+        lab.cluster.agents().image("db", new Behaviour.FailsToStart());
         lab.shop();
         lab.plans.run(
                 swarm.objects().build(),

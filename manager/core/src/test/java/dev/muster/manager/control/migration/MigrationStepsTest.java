@@ -17,8 +17,8 @@ import dev.muster.api.SwarmOrder.Form;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Migrations;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +92,7 @@ class MigrationStepsTest {
 
     @Test
     void aGroupThatIsNeverReadyGoesBackAndTheNextOneStays() {
-        lab.cluster.agents().image("db", new ToyAgents.Behaviour.FailsToStart());
+        lab.cluster.agents().image("db", new Behaviour.FailsToStart());
         swarm.add(inStack("wiki_web", 2), "node1", "node2");
 
         lab.moveShop();

@@ -14,9 +14,9 @@ import dev.muster.api.Reachability;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +55,7 @@ class HealthTest {
 
     @Test
     void aFirstStartThatWaitsForItsMigrationOrItsDatabaseIsNotAProblem() {
-        cluster.agents()
-                .image("migrates", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
+        cluster.agents().image("migrates", new Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
         var db = Specs.replicated("db", 1);
         Specs.addPreStart(db).setImage("migrates");
         cluster.create(db);
@@ -75,7 +74,7 @@ class HealthTest {
         pinned.getTaskBuilder().getPlacementBuilder().addConstraints("node.hostname==node2");
         cluster.create(pinned);
         cluster.create(Specs.replicated("web", 3));
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         cluster.create(Specs.image(Specs.replicated("old", 1), "bad"));
         after(60);
         cluster.nodeState("node2", NodeState.NODE_DOWN);
@@ -125,7 +124,7 @@ class HealthTest {
 
     @Test
     void aFailedRunOfAJobSaysHowItsProblemEnds() {
-        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        cluster.agents().image("fails", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         var report = Specs.image(Specs.scheduled("report", "@hourly", "overlap=replace"), "fails");
         report.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         cluster.create(report);
@@ -138,7 +137,7 @@ class HealthTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDismissedJobIsAProblemAgainWithItsNextFailure(boolean scheduled) {
-        cluster.agents().image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+        cluster.agents().image("fails", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         var report = Specs.image(Specs.scheduled("report", "@hourly", "overlap=replace"), "fails");
         report.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         if (!scheduled) {

@@ -27,9 +27,9 @@ import dev.muster.api.VolumeBackup;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.query.FollowedStacks;
 import java.time.Duration;
 import java.util.List;
@@ -52,8 +52,8 @@ class NotifyPlanTest {
     void begin() {
         cluster.nodes(2);
         cluster.agents()
-                .image("bad", new ToyAgents.Behaviour.FailsToStart())
-                .image("ends", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+                .image("bad", new Behaviour.FailsToStart())
+                .image("ends", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
     }
 
     private void change(Consumer<Cluster.Builder> change) {
@@ -101,7 +101,7 @@ class NotifyPlanTest {
                 .setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(action));
         spec.getAnnotationsBuilder().putLabels(label, "tasks=1,promote=10s");
         create(spec);
-        cluster.agents().image("worse", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("worse", new Behaviour.FailsToStart());
         for (var image : List.of("bad", "worse")) {
             image(image);
             expect("Service web has " + text);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.TaskState;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ class StartReconcilerTest {
     @Test
     void aTaskOfAJobsEarlierIterationDoesNotStart() {
         cluster.nodes(1);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         cluster.create(
                 Specs.image(Specs.service("job").setReplicatedJob(ReplicatedJobMode.getDefaultInstance()), "bad"));
         cluster.run(Duration.ofSeconds(2));

@@ -8,9 +8,9 @@ import dev.muster.api.Task;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +92,7 @@ class DisruptionsTest {
     @Test
     void aNodeBecomesEmptyAlthoughTheReplacementsOfAnOrdinaryServiceNeverRun() {
         quorum.deployOnOneNode(Quorum.web("web", 2));
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Hangs());
+        cluster.agents().image("v1", new Behaviour.Hangs());
 
         quorum.drain("node1");
         cluster.run(Duration.ofMinutes(9));
@@ -234,7 +234,7 @@ class DisruptionsTest {
     @Test
     void theAdviceBesideAPausedUpdateStopsOneMemberAndResumesNothing() {
         storage.deploy(Quorum.members("db", 3));
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         cluster.update("db", spec -> Specs.image(spec, "bad"));
         cluster.run(MINUTES);
         quorum.drain(quorum.node("db", 3));
@@ -259,7 +259,7 @@ class DisruptionsTest {
     void aResumedUpdateThatStillFailsPausesAgainAndAdvisesARollback() {
         storage.deploy(Quorum.members("db", 3));
         quorum.keep("db", 2);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
         cluster.update("db", spec -> Specs.image(spec, "bad"));
         cluster.run(MINUTES);
 
@@ -296,7 +296,7 @@ class DisruptionsTest {
 
     @Test
     void aRepairReachesAllBrokenMembersAtOnce() {
-        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("v1", new Behaviour.FailsToStart());
         storage.deploy(Quorum.members("db", 3));
         cluster.run(MINUTES);
         // As with a health check that needs a quorum.
@@ -319,7 +319,7 @@ class DisruptionsTest {
         cluster.agents().stuck(task -> task.getRevision() == 2);
         cluster.update("db", spec -> Specs.image(spec, "v2"));
         cluster.settle();
-        cluster.agents().image("v1", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("v1", new Behaviour.FailsToStart());
         cluster.crash(quorum.serving("db").getLast());
         cluster.settle();
 

@@ -17,10 +17,10 @@ import dev.muster.manager.orchestrator.enforcer.MoveReconciler;
 import dev.muster.manager.orchestrator.restart.StartReconciler;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Seeds;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.StorageAssignments;
 import java.time.Duration;
@@ -77,7 +77,7 @@ class RandomDisruptionsTest {
         }
 
         void run() {
-            cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+            cluster.agents().image("bad", new Behaviour.FailsToStart());
             deploy(Quorum.members("db", 3 + random.nextInt(3)));
             deploy(Quorum.web("web", 2 + random.nextInt(5)));
             cluster.always(this::check);

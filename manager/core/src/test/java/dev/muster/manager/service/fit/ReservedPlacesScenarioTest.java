@@ -20,9 +20,9 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.container.DeviceNames;
 import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
@@ -266,7 +266,7 @@ class ReservedPlacesScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFinishedSlotKeepsNothing(boolean job) {
-        simulation.agents().image("ends", new ToyAgents.Behaviour.Ends(LONG, TaskState.TASK_COMPLETE));
+        simulation.agents().image("ends", new Behaviour.Ends(LONG, TaskState.TASK_COMPLETE));
         var spec = Specs.image(Need.MEMORY.of("db"), "ends");
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.ON_FAILURE);
         var home = database(job ? spec.setReplicatedJob(ReplicatedJobMode.getDefaultInstance()) : spec, Map.of());

@@ -31,8 +31,8 @@ final class AgentStream {
     private final SimulatedManager manager;
     private final Link link;
     private final Agent agent;
-    private SimulatedTerm.@Nullable Stream assignments;
-    private @Nullable SimulatedTerm assigning;
+    private Leadership.@Nullable Stream assignments;
+    private @Nullable Leadership assigning;
     private Runnable hangUp = () -> {};
     private boolean gone;
 

@@ -7,6 +7,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.simulation.Containers;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;

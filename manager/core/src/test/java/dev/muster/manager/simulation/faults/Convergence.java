@@ -9,6 +9,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.simulation.Containers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.util.Collection;
@@ -24,14 +25,14 @@ import java.util.TreeSet;
 final class Convergence {
     private final History history;
     private final Collection<SimulatedManager> managers;
-    private final Collection<SimulatedWorker> workers;
+    private final Collection<WorkerProcess> workers;
     private final Containers containers;
     private final List<ControlLoop> loops;
 
     Convergence(
             History history,
             Collection<SimulatedManager> managers,
-            Collection<SimulatedWorker> workers,
+            Collection<WorkerProcess> workers,
             Containers containers,
             List<ControlLoop> loops) {
         this.history = history;
@@ -158,7 +159,7 @@ final class Convergence {
                                 .toList());
     }
 
-    private List<SimulatedWorker> members(ClusterState state) {
+    private List<WorkerProcess> members(ClusterState state) {
         return workers.stream()
                 .filter(worker -> state.node(worker.nodeId()).isPresent())
                 .toList();

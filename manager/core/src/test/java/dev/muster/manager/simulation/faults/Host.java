@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation.faults;
 
+import dev.muster.manager.simulation.SimulatedTerm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -12,11 +13,14 @@ import java.util.SplittableRandom;
  * A machine with one Muster process. The actions that the process schedules run while it lives, late if it is
  * suspended, and never after it has died. The wall clock may be set; the monotonic clock only advances.
  */
-final class Host {
+final class Host implements SimulatedTerm.Threads {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     /** The monotonic clocks of hosts have nothing to do with each other. */
     private static final long CLOCK_SPREAD = Duration.ofDays(100).toNanos();
+
+    /** How long a thread may take to run when it is woken. */
+    private static final Duration WAKING = Duration.ofMillis(3);
 
     private final String name;
     private final Timeline timeline;
@@ -75,7 +79,13 @@ final class Host {
         clockError = error;
     }
 
-    void after(Duration delay, Runnable action) {
+    @Override
+    public void soon(Runnable action) {
+        afterAtMost(WAKING, action);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable action) {
         long asked = life;
         timeline.after(delay, () -> run(asked, action));
     }
@@ -98,7 +108,8 @@ final class Host {
     }
 
     /** The same without a delay. Not from inside a fiber. */
-    void forkNow(String what, Runnable body) {
+    @Override
+    public void forkNow(String what, Runnable body) {
         running.removeIf(Fibers.Fiber::ended);
         running.add(fibers.start(name + " " + what, body));
     }

@@ -1,6 +1,7 @@
 package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.DataVersion;
+import dev.muster.manager.simulation.Containers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

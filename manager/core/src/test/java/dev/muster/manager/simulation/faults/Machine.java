@@ -23,7 +23,7 @@ final class Machine {
     private static final Duration PASS = Duration.ofMillis(400);
 
     private final SimulatedCluster cluster;
-    private final SimulatedWorker worker;
+    private final WorkerProcess worker;
     private final Optional<SimulatedManager> manager;
     private final Host kernel;
     private final Map<String, Machine> byAddress;
@@ -37,7 +37,7 @@ final class Machine {
     /** @param byAddress all machines; this one adds itself */
     Machine(
             SimulatedCluster cluster,
-            SimulatedWorker worker,
+            WorkerProcess worker,
             Map<String, Machine> byAddress,
             LossRule loss,
             Plant plant) {
@@ -52,7 +52,7 @@ final class Machine {
         this.loss = loss;
         this.volumes = new SimulatedVolumes(worker, cluster.containers, loss, this::sender);
         byAddress.put(AgentStream.address(name()), this);
-        worker.tasks().startOnlyIf(this::mayStart);
+        worker.agent().behaviours().starting(this::mayStart);
         worker.host().every(PASS, this::pass);
     }
 
@@ -162,7 +162,7 @@ final class Machine {
     /** A guard stays until its task has ended, or has lost its lease. */
     private void orderGuards() {
         var open = new HashSet<String>();
-        for (var task : worker.tasks().open()) {
+        for (var task : worker.agent().open()) {
             if (task.hasLease()) {
                 open.add(task.getId());
             }

@@ -17,7 +17,7 @@ final class Mishaps {
     private final Timeline timeline;
     private final Network network;
     private final List<SimulatedManager> managers;
-    private final List<SimulatedWorker> workers;
+    private final List<WorkerProcess> workers;
     private final SplittableRandom random;
     private final Events events;
     private boolean over;
@@ -26,7 +26,7 @@ final class Mishaps {
             Timeline timeline,
             Network network,
             List<SimulatedManager> managers,
-            List<SimulatedWorker> workers,
+            List<WorkerProcess> workers,
             SplittableRandom random,
             Events events) {
         this.timeline = timeline;
@@ -65,7 +65,7 @@ final class Mishaps {
         }
     }
 
-    private void mend(SimulatedWorker worker) {
+    private void mend(WorkerProcess worker) {
         worker.host().setClock(Duration.ZERO);
         if (worker.host().suspended()) {
             worker.host().resume();
@@ -131,7 +131,7 @@ final class Mishaps {
         }
     }
 
-    private void startLater(SimulatedWorker worker) {
+    private void startLater(WorkerProcess worker) {
         later(MAX_OUTAGE, () -> {
             if (!worker.host().up()) {
                 events.add(worker.nodeId() + " starts again");
@@ -224,7 +224,7 @@ final class Mishaps {
         return managers.get(random.nextInt(managers.size()));
     }
 
-    private SimulatedWorker anyWorker() {
+    private WorkerProcess anyWorker() {
         return workers.get(random.nextInt(workers.size()));
     }
 

@@ -42,7 +42,7 @@ final class Operator {
     /** One in this many operations on a node removes it. */
     private static final int NODES_KEPT = 4;
 
-    private static final List<String> IMAGES = List.of("v1", "v2", "v3", "v4", SimulatedTask.BAD, SimulatedTask.SHAKY);
+    private static final List<String> IMAGES = List.of("v1", "v2", "v3", "v4", WorkerProcess.BAD, WorkerProcess.SHAKY);
 
     private final String name;
     private final List<String> services;

@@ -12,6 +12,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.simulation.Containers;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class SimulatedCluster {
     private final SplittableRandom random;
     private final Plant plant;
     private final Map<String, SimulatedManager> managers = new TreeMap<>();
-    private final List<SimulatedWorker> workers = new ArrayList<>();
+    private final List<WorkerProcess> workers = new ArrayList<>();
 
     SimulatedCluster(SplittableRandom random, Plant plant) {
         this.random = random;
@@ -83,8 +84,8 @@ final class SimulatedCluster {
     }
 
     /** Its hostname is also the id of its node. */
-    SimulatedWorker addWorker(NodeDescription description) {
-        workers.add(new SimulatedWorker(host(description.getHostname()), description, network, managers, containers));
+    WorkerProcess addWorker(NodeDescription description) {
+        workers.add(new WorkerProcess(host(description.getHostname()), description, network, managers, containers));
         return workers.getLast();
     }
 
@@ -96,7 +97,7 @@ final class SimulatedCluster {
         return List.copyOf(managers.values());
     }
 
-    List<SimulatedWorker> workers() {
+    List<WorkerProcess> workers() {
         return List.copyOf(workers);
     }
 

@@ -43,8 +43,8 @@ final class SimulatedManager {
     private ClusterStates states = new ClusterStates();
     private SimulatedLog log;
     private Control control;
-    private @Nullable SimulatedTerm term;
-    private @Nullable SimulatedTerm ending;
+    private @Nullable Leadership term;
+    private @Nullable Leadership ending;
 
     SimulatedManager(
             Host host,
@@ -104,7 +104,7 @@ final class SimulatedManager {
     }
 
     /** What agents and users reach while it leads. */
-    SimulatedTerm term() {
+    Leadership term() {
         var open = term;
         if (open == null) {
             throw DispatcherDriver.notLeader(otherLeader());
@@ -184,7 +184,7 @@ final class SimulatedManager {
             var queue = log.open(leading);
             var jobs =
                     servers.map(outside -> new SimulatedJobs(host, states, queue, outside, plant, history.coverage()));
-            term = new SimulatedTerm(leading, host, states, queue, jobs, plant, this::otherLeader);
+            term = new Leadership(leading, host, states, queue, jobs, plant, this::otherLeader);
         }
     }
 

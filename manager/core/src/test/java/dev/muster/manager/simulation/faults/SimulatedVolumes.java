@@ -13,6 +13,7 @@ import dev.muster.api.VolumeReport;
 import dev.muster.api.WorkVolume;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.simulation.Containers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The local volumes of a {@link Machine}, as far as standby copies, promotions and moves need them. Its disk never fails. */
 final class SimulatedVolumes {
-    private final SimulatedWorker worker;
+    private final WorkerProcess worker;
     private final LossRule loss;
     private final Function<String, Optional<SimulatedVolumes>> senders;
     private final Map<String, ReportedVolume.Builder> disk = new TreeMap<>();
@@ -37,7 +38,7 @@ final class SimulatedVolumes {
 
     /** @param senders gives the volumes of a node whose daemon this one reaches */
     SimulatedVolumes(
-            SimulatedWorker worker,
+            WorkerProcess worker,
             Containers containers,
             LossRule loss,
             Function<String, Optional<SimulatedVolumes>> senders) {

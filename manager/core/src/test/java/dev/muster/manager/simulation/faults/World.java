@@ -55,7 +55,7 @@ final class World implements Scenario {
         var all = cluster.managers();
         this.mishaps =
                 new Mishaps(cluster.timeline, cluster.network, all, cluster.workers(), random.split(), cluster.events);
-        var nodes = cluster.workers().stream().map(SimulatedWorker::nodeId).toList();
+        var nodes = cluster.workers().stream().map(WorkerProcess::nodeId).toList();
         addOperator("anna", List.of("svc-a", "svc-b"), nodes);
         addOperator("bert", List.of("svc-c", "svc-d"), List.of());
         if (seed % WITH_CLONES == 0) {

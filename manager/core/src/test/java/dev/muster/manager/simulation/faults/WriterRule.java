@@ -3,6 +3,7 @@ package dev.muster.manager.simulation.faults;
 import dev.muster.api.Kind;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.simulation.Containers;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.util.HashMap;

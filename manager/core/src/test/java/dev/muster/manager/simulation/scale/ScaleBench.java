@@ -59,7 +59,7 @@ final class ScaleBench {
         placement("scale.place", "anywhere", state, spec -> spec);
         placement("scale.place.picky", "with 2 constraints, spread over 2 labels", state, ScaleBench::picky);
         smallServices(state);
-        var term = new SteppedTerm(new LocalLog(new ClusterStates(state)), cpuTime);
+        var term = new MeasuredLeader(new LocalLog(new ClusterStates(state)), cpuTime);
         changeOfLeader("scale.leader", term, state, "that have missed nothing");
         newNodes(term);
         add(term, "scale.report", TIMES, i -> report(term, i), "a report that concerns no other node");
@@ -77,18 +77,18 @@ final class ScaleBench {
         withTasksThatFitNowhere(term);
     }
 
-    private void changeOfLeader(String name, SteppedTerm term, ClusterState told, String which) {
+    private void changeOfLeader(String name, MeasuredLeader term, ClusterState told, String which) {
         double served = term.cost(() -> term.comeBack(told)) / 1e6;
         add(
                 name,
                 served,
                 "ms",
-                "until all nodes, " + which + ", are served after a change of leader, " + SteppedTerm.BACK_AT_ONCE
+                "until all nodes, " + which + ", are served after a change of leader, " + MeasuredLeader.BACK_AT_ONCE
                         + " at once, with " + term.bytesSent() / 1_000_000 + " MB; " + term.dearest());
     }
 
     /** New nodes are sent their tables in full. */
-    private void newNodes(SteppedTerm term) {
+    private void newNodes(MeasuredLeader term) {
         long before = term.bytesSent();
         var some = term.state().nodes().keySet().stream().limit(TIMES_FOR_ALL).toList();
         long cost = term.cost(() -> some.forEach(term::comeBackEmpty));
@@ -101,7 +101,7 @@ final class ScaleBench {
     }
 
     /** The mean of several, which differ in what they are about. */
-    private void add(SteppedTerm term, String name, int times, IntToLongFunction cost, String context) {
+    private void add(MeasuredLeader term, String name, int times, IntToLongFunction cost, String context) {
         term.forgetParts();
         long nanos = 0;
         for (int i = 0; i < times; i++) {
@@ -200,13 +200,13 @@ final class ScaleBench {
         return spec;
     }
 
-    private static long report(SteppedTerm term, int number) {
+    private static long report(MeasuredLeader term, int number) {
         var task = term.state().tasksByService(LargeCluster.name(number)).getFirst();
         return term.cost(() -> term.report(task, task.getStatus().getMessage() + "."));
     }
 
     /** One task less, then one more, of each of several services. */
-    private void replicas(SteppedTerm term, String kind, int first, int times, String context) {
+    private void replicas(MeasuredLeader term, String kind, int first, int times, String context) {
         add(
                 term,
                 "scale.stop." + kind,
@@ -221,7 +221,7 @@ final class ScaleBench {
                 "a new task, from the service's change until it runs; " + context);
     }
 
-    private static long scale(SteppedTerm term, int number, int replicas) {
+    private static long scale(MeasuredLeader term, int number, int replicas) {
         var change = scaled(term, number, replicas);
         long cost = term.cost(() -> term.propose(change));
         var left = term.state().tasksByService(LargeCluster.name(number));
@@ -233,7 +233,7 @@ final class ScaleBench {
     }
 
     /** Many tasks that all nodes send clients to end at once: what one of them costs then. */
-    private void stopsTogether(SteppedTerm term) {
+    private void stopsTogether(MeasuredLeader term) {
         int ofEach = LargeCluster.REPLICAS / 2;
         int stops = TIMES * ofEach;
         var changes = IntStream.range(0, TIMES)
@@ -247,14 +247,14 @@ final class ScaleBench {
                 "each of " + stops + " stops at once that all nodes hear of");
     }
 
-    private static ChangeSetBuilder scaled(SteppedTerm term, int number, int replicas) {
+    private static ChangeSetBuilder scaled(MeasuredLeader term, int number, int replicas) {
         return changed(term, number, spec -> {
             spec.getReplicatedBuilder().setReplicas(replicas);
             return spec;
         });
     }
 
-    private static long changeService(SteppedTerm term, int number) {
+    private static long changeService(MeasuredLeader term, int number) {
         var change = changed(term, number, spec -> {
             spec.getUpdateBuilder().setParallelism(2);
             return spec;
@@ -262,20 +262,21 @@ final class ScaleBench {
         return term.cost(() -> term.propose(change));
     }
 
-    private static ChangeSetBuilder changed(SteppedTerm term, int number, UnaryOperator<ServiceSpec.Builder> change) {
+    private static ChangeSetBuilder changed(
+            MeasuredLeader term, int number, UnaryOperator<ServiceSpec.Builder> change) {
         var service = term.state().service(LargeCluster.name(number)).orElseThrow();
         var spec = change.apply(service.getSpec().toBuilder()).build();
         return new ChangeSetBuilder(Simulation.START, "user")
                 .update(SpecChange.updated(service, spec, Simulation.START).service());
     }
 
-    private static long createNetwork(SteppedTerm term, int number) {
+    private static long createNetwork(MeasuredLeader term, int number) {
         var network = LargeCluster.network("new" + number);
         return term.cost(() -> term.propose(new ChangeSetBuilder(Simulation.START, "user").create(network)));
     }
 
     /** What waits for a node is looked at again when one has more room: when a task ends, not at each report. */
-    private void withTasksThatFitNowhere(SteppedTerm term) {
+    private void withTasksThatFitNowhere(MeasuredLeader term) {
         int stuck = tasks / 10;
         var spec = Specs.constrained(Specs.replicated("stuck", stuck), "node.labels.no == where");
         var created = SpecChange.created("stuck", spec.build(), Simulation.START);

@@ -37,7 +37,7 @@ final class ScheduleCost {
     }
 
     /** Each of the others has run once, and has its task. */
-    private static SteppedTerm term(int others, LongSupplier cpuTime) {
+    private static MeasuredLeader term(int others, LongSupplier cpuTime) {
         var state = LargeCluster.of(NODES, 0);
         var builder = new ClusterStateBuilder(state);
         builder.put(state.cluster().orElseThrow().toBuilder()
@@ -47,14 +47,14 @@ final class ScheduleCost {
             builder.put(LargeCluster.service(
                     "job" + i, Specs.scheduled("job" + i, i == 0 ? "* * * * *" : "1 1 * * *", "zone=Europe/Berlin")));
         }
-        var term = new SteppedTerm(new LocalLog(new ClusterStates(builder.build())), cpuTime);
+        var term = new MeasuredLeader(new LocalLog(new ClusterStates(builder.build())), cpuTime);
         term.cost(() -> term.comeBack(state));
         micros(term);
         term.forgetParts();
         return term;
     }
 
-    private static double micros(SteppedTerm term) {
+    private static double micros(MeasuredLeader term) {
         long nanos = 0;
         for (int i = 0; i < RUNS; i++) {
             var due = JobRuns.next(term.state().service("job0").orElseThrow()).orElseThrow();

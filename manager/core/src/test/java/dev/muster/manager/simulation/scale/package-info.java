@@ -3,7 +3,7 @@
  * reducer in one thread, over a cluster of any size, with simulated agents. {@code deploy/bench.sh scale} runs it.
  *
  * <p>Start reading at {@link dev.muster.manager.simulation.scale.ScaleBench}, which says what is measured; {@link
- * dev.muster.manager.simulation.scale.SteppedTerm} is the leader, {@link dev.muster.manager.simulation.scale.LargeCluster} what it
+ * dev.muster.manager.simulation.scale.MeasuredLeader} is the leader, {@link dev.muster.manager.simulation.scale.LargeCluster} what it
  * leads.
  */
 @NullMarked

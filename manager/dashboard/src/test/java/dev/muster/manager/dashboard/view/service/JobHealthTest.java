@@ -8,9 +8,9 @@ import dev.muster.api.TaskState;
 import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.monitoring.health.ServiceHealth;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.query.Counts;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,7 @@ class JobHealthTest {
     @Test
     void aGlobalJobDesiresOnlyTheTasksThatHaveNotCompleted() {
         cluster.nodes(2);
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
+        cluster.agents().image("v1", new Behaviour.Ends(Duration.ofSeconds(90), TaskState.TASK_COMPLETE));
         cluster.create(Specs.global("job").setGlobalJob(GlobalJobMode.getDefaultInstance()));
         assertThat(after(1).desired()).isEqualTo(2);
         assertThat(Counts.of(cluster.state(), cluster.service("job")).getDesired())
@@ -57,7 +57,7 @@ class JobHealthTest {
                 .matches(ServiceHealth::isFailedJob)
                 .extracting(ServiceHealth::reason)
                 .isEqualTo("Run 1 timed out: not complete after 1m0s.");
-        cluster.agents().image("v1", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        cluster.agents().image("v1", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
         assertThat(after(60).mark()).isEqualTo(Mark.OK);
     }
 }

@@ -16,9 +16,9 @@ import dev.muster.manager.dashboard.view.task.TaskRow;
 import dev.muster.manager.dashboard.view.task.TaskView;
 import dev.muster.manager.monitoring.health.ExitTexts;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.query.StackDeploys;
@@ -35,7 +35,7 @@ class ServiceTabsTest {
 
     ServiceTabsTest() {
         cluster.nodes(1);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
     }
 
     private PageModel model() {

@@ -21,9 +21,9 @@ import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.storage.BackupStatus;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class StackViewTest {
 
     StackViewTest() {
         cluster.nodes(2);
-        cluster.agents().image("bad", new ToyAgents.Behaviour.FailsToStart());
+        cluster.agents().image("bad", new Behaviour.FailsToStart());
     }
 
     private static ServiceSpec.Builder web(String image) {

@@ -25,10 +25,9 @@ import dev.muster.manager.dashboard.view.stack.StackView;
 import dev.muster.manager.dashboard.view.stack.StacksView;
 import dev.muster.manager.monitoring.health.Mark;
 import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.manager.simulation.ToyAgents;
-import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import dev.muster.manager.storage.FailoverCluster;
 import dev.muster.stack.convert.Namespace;
 import java.time.Duration;
@@ -92,7 +91,7 @@ class HeadlineTest {
 
     @Test
     void anUpdateThatContinuesPastFailuresIsAProblemAlthoughTheOldTaskRuns() {
-        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.agents().image("bad", new Behaviour.IsRejected());
         cluster.create(Specs.service("web")
                 .setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.CONTINUE)));
         cluster.run(MINUTE);

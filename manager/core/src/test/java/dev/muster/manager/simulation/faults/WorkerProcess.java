@@ -5,15 +5,25 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Durations;
 import dev.muster.api.Generation;
+import dev.muster.api.Ids;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.table.KnownTables;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
+import dev.muster.manager.simulation.Behaviour;
+import dev.muster.manager.simulation.Behaviours;
+import dev.muster.manager.simulation.Containers;
+import dev.muster.manager.simulation.SimulatedAgent;
+import dev.muster.manager.simulation.SimulatedTask;
 import io.grpc.Status;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +35,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker: its host, its containers, and its agent, which keeps to the rules of the real one. The journal (what it was
- * told and how far its tasks have come) outlives the agent; containers outlive the agent but not the host's power.
+ * The process in which a {@link SimulatedAgent} runs on a host that fails. It keeps a session with the leader by the rules
+ * of the real one. The journal outlives the process; containers outlive the process but not the host's power.
  */
-final class SimulatedWorker {
+final class WorkerProcess implements SimulatedAgent.Surroundings {
+    /** The image whose tasks fail instead of running. */
+    static final String BAD = "bad";
+
+    /** The image whose tasks run for some seconds, then fail. */
+    static final String SHAKY = "shaky";
+
+    private static final Duration MAX_STEP = Duration.ofMillis(900);
+    private static final Duration START_RETRY = Duration.ofMillis(300);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
@@ -39,14 +57,13 @@ final class SimulatedWorker {
     private final Host host;
     private final Network network;
     private final Map<String, SimulatedManager> managers;
-    private final Containers containers;
     private NodeDescription description;
     private int boots;
 
     // The journal
     private Map<AssignmentKey, Assignment> assigned = new TreeMap<>(DispatcherDriver.KEYS);
     private Generation newest = Generation.getDefaultInstance();
-    private final WorkerTasks tasks;
+    private final SimulatedAgent agent;
 
     // Of one life of the agent
     private final Map<String, TaskStatus> outbox = new LinkedHashMap<>();
@@ -54,7 +71,7 @@ final class SimulatedWorker {
     private Optional<String> hint = Optional.empty();
     private Duration pause = FIRST_PAUSE;
 
-    SimulatedWorker(
+    WorkerProcess(
             Host host,
             NodeDescription description,
             Network network,
@@ -64,8 +81,13 @@ final class SimulatedWorker {
         this.description = description;
         this.network = network;
         this.managers = managers;
-        this.containers = containers;
-        this.tasks = new WorkerTasks(host, containers, this::offer, outbox::remove);
+        var behaviours = new Behaviours()
+                .prepareTime(MAX_STEP)
+                .times(MAX_STEP, MAX_STEP)
+                .image(BAD, new Behaviour.FailsToStart())
+                .image(SHAKY, new Behaviour.Ends(Duration.ofSeconds(8), TaskState.TASK_FAILED))
+                .jobs(new Behaviour.Ends(Duration.ofSeconds(6), TaskState.TASK_COMPLETE));
+        this.agent = new SimulatedAgent(host.name(), behaviours, containers, this);
         host.afterAtMost(MAX_PAUSE, this::connect);
     }
 
@@ -93,8 +115,8 @@ final class SimulatedWorker {
         return description.toBuilder().setBoot("boot" + boots).build();
     }
 
-    WorkerTasks tasks() {
-        return tasks;
+    SimulatedAgent agent() {
+        return agent;
     }
 
     /** Empty without a session. */
@@ -132,7 +154,7 @@ final class SimulatedWorker {
     /** The host loses its power. */
     void powerOff() {
         kill();
-        containers.endAllOn(host.name());
+        agent.powerOff();
         boots++;
     }
 
@@ -141,7 +163,7 @@ final class SimulatedWorker {
         host.start();
         hint = Optional.empty();
         pause = FIRST_PAUSE;
-        tasks.resume();
+        agent.resume();
         connect();
     }
 
@@ -260,11 +282,11 @@ final class SimulatedWorker {
                     .orElseThrow(() -> new Violation(Rule.CONVERGENCE, nodeId() + " is left with a wrong table"));
             last = generation;
             newest = generation;
-            SimulatedWorker.this.assigned = DispatcherDriver.apply(SimulatedWorker.this.assigned, whole);
+            WorkerProcess.this.assigned = DispatcherDriver.apply(WorkerProcess.this.assigned, whole);
             known = KnownTables.NONE;
-            tasks.take(SimulatedWorker.this.assigned.values());
+            agent.take(assignedTasks());
             if (first) {
-                tasks.sayAgain();
+                agent.sayAgain();
             }
             stream.acknowledge(generation);
         }
@@ -308,8 +330,8 @@ final class SimulatedWorker {
         public void ended(Status status, Optional<String> leader) {
             if (current() && status.getCode() == Status.Code.NOT_FOUND) {
                 // The node was removed.
-                SimulatedWorker.this.assigned = new TreeMap<>(DispatcherDriver.KEYS);
-                tasks.take(SimulatedWorker.this.assigned.values());
+                WorkerProcess.this.assigned = new TreeMap<>(DispatcherDriver.KEYS);
+                agent.take(assignedTasks());
             }
             lost(this, leader);
         }
@@ -320,10 +342,50 @@ final class SimulatedWorker {
         return byEpoch != 0 ? byEpoch : Long.compare(left.getTerm(), right.getTerm());
     }
 
-    private void offer(SimulatedTask task) {
+    private List<SimulatedTask> assignedTasks() {
+        return assigned.values().stream()
+                .filter(Assignment::hasTask)
+                .map(item -> new SimulatedTask(item.getTask(), revision(item.getTask())))
+                .toList();
+    }
+
+    ServiceRevision revision(Task task) {
+        var id = Ids.revision(task);
+        return assigned.values().stream()
+                .map(Assignment::getRevision)
+                .filter(revision -> revision.getId().equals(id))
+                .findFirst()
+                .orElseThrow(() ->
+                        new Violation(Rule.CONVERGENCE, nodeId() + " is assigned a task without its revision " + id));
+    }
+
+    @Override
+    public Instant now() {
+        return host.wallClock();
+    }
+
+    /** A step takes a random part of its time. */
+    @Override
+    public void after(SimulatedTask.Step step, Runnable action) {
+        long most = step.takes().toNanos();
+        host.after(Duration.ofNanos(most == 0 ? 0 : host.random().nextLong(most)), action);
+    }
+
+    @Override
+    public void retry(Runnable action) {
+        host.after(START_RETRY, action);
+    }
+
+    @Override
+    public void report(SimulatedTask task) {
         outbox.put(task.task().getId(), task.status());
         if (session != null) {
             session.flush();
         }
+    }
+
+    @Override
+    public void forget(String taskId) {
+        outbox.remove(taskId);
     }
 }

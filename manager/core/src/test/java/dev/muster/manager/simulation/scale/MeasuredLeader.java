@@ -11,16 +11,20 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
-import dev.muster.api.service.TaskStates;
-import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.node.dispatcher.DispatcherDriver;
+import dev.muster.manager.simulation.Behaviour;
+import dev.muster.manager.simulation.Behaviours;
+import dev.muster.manager.simulation.Containers;
+import dev.muster.manager.simulation.SimulatedAgent;
+import dev.muster.manager.simulation.SimulatedTask;
+import dev.muster.manager.simulation.SimulatedTerm;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.LocalLog;
 import io.grpc.Status;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,26 +37,26 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * One leadership in one thread: the real loops and the real dispatcher take turns until nothing is left to do, while
- * the clock is stopped. Agents are simulated: each acknowledges its assignments immediately, and runs and stops its
- * tasks as it is told. Not thread-safe.
+ * Measures what a leader computes: its loops and the real dispatcher take turns until nothing is left to do, while the
+ * clock is stopped. Each agent acknowledges its assignments immediately, and its tasks take no time. Not thread-safe.
  */
-final class SteppedTerm {
+final class MeasuredLeader {
     /** Agents that come back between two passes of the loops after a change of leader. */
     static final int BACK_AT_ONCE = 50;
 
-    /** Turns until all is at rest: more means that something waits for time to pass. */
-    private static final int MAX_TURNS = 1000;
-
     private final LocalLog log;
     private final LongSupplier cpuTime;
-    private final List<LoopDriver> drivers;
+    private final SimulatedTerm loops;
     private final DispatcherDriver dispatcher;
-    private final Map<String, Agent> agents = new LinkedHashMap<>();
+    private final Map<String, Session> agents = new LinkedHashMap<>();
+    private final Containers containers = new Containers();
+    private final Behaviours behaviours =
+            new Behaviours().jobs(new Behaviour.Ends(Duration.ZERO, TaskState.TASK_COMPLETE));
 
     /** What it took to play the agents: no part of any figure. */
     private long played;
 
+    private long partBegin;
     private long bytesSent;
     private Instant now = Simulation.START;
 
@@ -62,14 +66,12 @@ final class SteppedTerm {
     /**
      * @param cpuTime what this thread has computed so far, in nanoseconds
      */
-    SteppedTerm(LocalLog log, LongSupplier cpuTime) {
+    MeasuredLeader(LocalLog log, LongSupplier cpuTime) {
         this.log = log;
         this.cpuTime = cpuTime;
         var random = new SplittableRandom(2);
         var leadership = log.elect();
-        drivers = Simulation.loops().stream()
-                .map(loop -> new LoopDriver(loop, log.states(), leadership.proposer(), () -> now, random.split()))
-                .toList();
+        loops = new SimulatedTerm(Simulation.loops(), log.states(), leadership.proposer(), () -> now, random);
         dispatcher = new DispatcherDriver(
                 log.states(),
                 leadership.proposer(),
@@ -110,9 +112,9 @@ final class SteppedTerm {
             var known = play(() -> node.getAttachmentsList().stream()
                     .flatMap(attachment -> tables.getOrDefault(attachment.getNetworkId(), List.of()).stream())
                     .toList());
-            long begin = computed();
-            agents.put(node.getId(), new Agent(node, known));
-            note("registrations", begin);
+            partBegin = computed();
+            agents.put(node.getId(), new Session(node, known));
+            note("registrations");
             if (++back % BACK_AT_ONCE == 0) {
                 settle();
             }
@@ -134,7 +136,8 @@ final class SteppedTerm {
     /** The task's agent says something new about it that concerns nobody else. */
     void report(Task task, String message) {
         agents.get(task.getNodeId())
-                .report(List.of(update(task, task.getStatus().getState(), message)));
+                .send(List.of(update(
+                        task, task.getStatus().toBuilder().setMessage(message).build())));
     }
 
     /** A user has created a volume on the node. */
@@ -156,38 +159,28 @@ final class SteppedTerm {
     }
 
     private void settle() {
-        for (int turns = 0; turn(); turns++) {
-            if (turns > MAX_TURNS) {
-                throw new IllegalStateException("the managers do not come to rest");
-            }
-        }
+        partBegin = computed();
+        loops.settle(this::note, this::dispatch, () -> {});
     }
 
-    private boolean turn() {
-        boolean acted = false;
-        long begin = computed();
-        for (var driver : drivers) {
-            acted |= driver.step();
-            begin = note(driver.loop().name(), begin);
-        }
+    private boolean dispatch() {
         dispatcher.passUpdates();
-        note("dispatcher", begin);
+        note("dispatcher");
         var listening = play(this::listening);
-        begin = computed();
-        listening.forEach(Agent::listen);
-        note("agents' streams", begin);
-        return acted || !listening.isEmpty();
+        listening.forEach(Session::listen);
+        note("agents' streams");
+        return !listening.isEmpty();
     }
 
     private long computed() {
         return cpuTime.getAsLong() - played;
     }
 
-    /** Records which part has used the time since then; returns the time. */
-    private long note(String part, long since) {
-        long now = computed();
-        parts.merge(part, now - since, Long::sum);
-        return now;
+    /** Records which part has used the time since the last one ended. */
+    private void note(String part) {
+        long end = computed();
+        parts.merge(part, end - partBegin, Long::sum);
+        partBegin = end;
     }
 
     /** Resets the processor times of the parts. */
@@ -203,12 +196,8 @@ final class SteppedTerm {
     }
 
     /** The agents that may have messages due. All streams are polled here; in the product they wait to be woken. */
-    private List<Agent> listening() {
+    private List<Session> listening() {
         return agents.values().stream().filter(agent -> agent.assignments.due()).toList();
-    }
-
-    private static boolean toldToStop(Task task) {
-        return !TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     private <T> T play(Supplier<T> part) {
@@ -220,23 +209,24 @@ final class SteppedTerm {
         }
     }
 
-    private static UpdateTaskStatusRequest.Update update(Task task, TaskState observed, String message) {
+    private static UpdateTaskStatusRequest.Update update(Task task, TaskStatus status) {
         return UpdateTaskStatusRequest.Update.newBuilder()
                 .setTaskId(task.getId())
-                .setStatus(TaskStatus.newBuilder(task.getStatus())
-                        .setState(observed)
-                        .setMessage(message))
+                .setStatus(status)
                 .build();
     }
 
-    /** The agent of one node. */
-    private final class Agent implements DispatcherDriver.SessionStream {
+    /** The session of one node's agent. */
+    private final class Session implements DispatcherDriver.SessionStream, SimulatedAgent.Surroundings {
+        private final SimulatedAgent agent;
+        private final Map<String, UpdateTaskStatusRequest.Update> outbox = new LinkedHashMap<>();
         private final String nodeId;
         private final String session;
         private DispatcherDriver.Assignments assignments;
 
-        private Agent(Node node, List<KnownTable> known) {
+        private Session(Node node, List<KnownTable> known) {
             nodeId = node.getId();
+            agent = new SimulatedAgent(nodeId, behaviours, containers, this);
             session = dispatcher.register(
                     nodeId,
                     node.getStatus().getAddress(),
@@ -248,7 +238,7 @@ final class SteppedTerm {
             dispatcher.reportVolumes(nodeId, session, play(() -> LargeCluster.volumes(state(), nodeId)));
         }
 
-        private void report(List<UpdateTaskStatusRequest.Update> updates) {
+        private void send(List<UpdateTaskStatusRequest.Update> updates) {
             dispatcher.updateTasks(nodeId, session, updates);
         }
 
@@ -262,34 +252,39 @@ final class SteppedTerm {
             assignments.acknowledge(messages.getLast().getGeneration());
             var updates = play(() -> carryOut(messages));
             if (!updates.isEmpty()) {
-                report(updates);
+                send(updates);
             }
         }
 
         /** An agent that gets a full set of assignments already runs all of its tasks. */
         private List<UpdateTaskStatusRequest.Update> carryOut(List<AssignmentsMessage> messages) {
-            var updates = new ArrayList<UpdateTaskStatusRequest.Update>();
+            outbox.clear();
             if (messages.getFirst().getType() == AssignmentsMessage.Type.INCREMENTAL) {
                 for (var message : messages) {
                     for (var change : message.getChangesList()) {
                         if (change.getSet().hasTask()) {
-                            carryOut(change.getSet().getTask()).ifPresent(updates::add);
+                            state().task(change.getSet().getTask().getId())
+                                    .ifPresent(task -> agent.take(new SimulatedTask(task, state().revision(task))));
                         }
                     }
                 }
             }
-            return updates;
+            return List.copyOf(outbox.values());
         }
 
-        private Optional<UpdateTaskStatusRequest.Update> carryOut(Task task) {
-            var target = toldToStop(task)
-                    ? TaskState.TASK_SHUTDOWN
-                    : TaskStates.before(task.getDesiredState(), TaskState.TASK_RUNNING)
-                            ? TaskState.TASK_READY
-                            : task.getDesiredState();
-            return state().task(task.getId())
-                    .filter(known -> TaskStates.before(known.getStatus().getState(), target))
-                    .map(known -> update(known, target, ""));
+        @Override
+        public Instant now() {
+            return now;
+        }
+
+        @Override
+        public void after(SimulatedTask.Step step, Runnable action) {
+            action.run();
+        }
+
+        @Override
+        public void report(SimulatedTask task) {
+            outbox.put(task.task().getId(), update(task.task(), task.status()));
         }
 
         @Override

@@ -1,4 +1,4 @@
-package dev.muster.manager.simulation.faults;
+package dev.muster.manager.simulation;
 
 import dev.muster.api.Task;
 import java.util.ArrayList;
@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Every container that runs anywhere, whatever managers and agents know of it. */
-final class Containers {
+public final class Containers {
     private final Map<String, Running> running = new TreeMap<>();
     private final Set<String> frozen = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
 
-    record Running(String host, Task task) {}
+    public record Running(String host, Task task) {}
 
     /** Looks at each container that starts. */
     @FunctionalInterface
-    interface Observer {
+    public interface Observer {
         /** One starts while the others run. */
         void starts(Running one, List<Running> others);
 
@@ -26,14 +26,13 @@ final class Containers {
         default void writes(Running one, boolean writes) {}
     }
 
-    void observe(Observer observer) {
+    public void observe(Observer observer) {
         observers.add(observer);
     }
 
     void start(String host, Task task) {
         var one = new Running(host, task);
-        var others = List.copyOf(running.values());
-        observers.forEach(observer -> observer.starts(one, others));
+        observers.forEach(observer -> observer.starts(one, all()));
         running.put(task.getId(), one);
     }
 
@@ -44,18 +43,18 @@ final class Containers {
     }
 
     /** Does nothing unless the task has a container. */
-    void freeze(String taskId, boolean wanted) {
+    public void freeze(String taskId, boolean wanted) {
         var one = running.get(taskId);
         if (one != null && (wanted ? frozen.add(taskId) : frozen.remove(taskId))) {
             observers.forEach(observer -> observer.writes(one, !wanted));
         }
     }
 
-    boolean writes(String taskId) {
+    public boolean writes(String taskId) {
         return runs(taskId) && !frozen.contains(taskId);
     }
 
-    boolean runs(String taskId) {
+    public boolean runs(String taskId) {
         return running.containsKey(taskId);
     }
 
@@ -66,7 +65,7 @@ final class Containers {
                 .forEach(one -> end(one.task().getId()));
     }
 
-    List<Running> all() {
+    public List<Running> all() {
         return List.copyOf(running.values());
     }
 }
