@@ -265,7 +265,7 @@ final class DataSimulation {
                     .getPreStart()
                     .getErr()
                     .matches(".*(task ended as|node was lost).*|.*did not start within 10m0s")) {
-                // A pre_start step that lost its image or its node is only repeated by a deploy. Toy agents do not say
+                // A pre_start step that lost its image or its node is only repeated by a deploy. The agents do not say
                 // why one waits.
                 shop.deploy(true);
                 if (awaitDatabase()) {

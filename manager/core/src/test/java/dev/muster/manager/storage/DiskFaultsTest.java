@@ -334,6 +334,7 @@ class DiskFaultsTest extends DiskScenario {
         simulation.put(Specs.node("node4").build());
         var clone = new SimulatedHost(
                 cluster,
+                disks,
                 "node4",
                 disks.host(cluster.other(host.node)).orElseThrow().disk.snapshot());
         clone.silentUntil = Instant.MAX;

@@ -127,7 +127,7 @@ final class HostFaults {
     }
 
     private void add(SimulatedDisk disk, String hostname) {
-        var host = new SimulatedHost(cluster, join(hostname), disk);
+        var host = new SimulatedHost(cluster, disks, join(hostname), disk);
         disks.hosts.add(host);
         host.connect();
     }

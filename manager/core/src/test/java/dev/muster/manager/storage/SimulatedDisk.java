@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The volumes of one disk, and their copies. */
-final class SimulatedDisk {
+public final class SimulatedDisk {
     /** @param directory empty for the volume itself */
     record Place(String volume, String directory) {
         static final String STANDBY = "standby/";
@@ -31,15 +31,15 @@ final class SimulatedDisk {
         }
     }
 
-    /** @param writes their numbers; never changed */
-    record Copy(String id, long generation, BitSet writes, String installedBy) {
+    /** The data of a volume: the numbers of its writes, which are never changed. */
+    public record Copy(String id, long generation, BitSet writes, String installedBy) {
         Copy with(int write) {
             var more = (BitSet) writes.clone();
             more.set(write);
             return new Copy(id, generation, more, installedBy);
         }
 
-        DataVersion version() {
+        public DataVersion version() {
             return DataVersion.newBuilder().setId(id).setGeneration(generation).build();
         }
 
@@ -56,6 +56,21 @@ final class SimulatedDisk {
     final Map<Place, Copy> copies = new LinkedHashMap<>();
     final List<VolumeReport.Tombstone> tombstones = new ArrayList<>();
     boolean readOnly;
+
+    /** Makes the volume with this id, unless it is there. */
+    public void mount(String name, String id) {
+        copies.putIfAbsent(Place.of(name), new Copy(id, 0, new BitSet(), ""));
+    }
+
+    /** Every volume of which it has a copy, by name. */
+    public List<ReportedVolume> list() {
+        return copies.keySet().stream()
+                .map(Place::volume)
+                .distinct()
+                .sorted()
+                .map(this::look)
+                .toList();
+    }
 
     ReportedVolume look(String name) {
         var found = ReportedVolume.newBuilder().setName(name);

@@ -37,7 +37,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** All the data of a simulation, and the rules that must hold for it. Data is the set of the numbered writes that it has. */
 final class SimulatedDisks {
@@ -101,7 +100,7 @@ final class SimulatedDisks {
     SimulatedDisks(StorageCluster cluster) {
         this.cluster = cluster;
         for (var id : cluster.state().nodes().keySet()) {
-            hosts.add(new SimulatedHost(cluster, id, new SimulatedDisk()));
+            hosts.add(new SimulatedHost(cluster, this, id, new SimulatedDisk()));
         }
         cluster.simulation
                 .agents()
@@ -118,7 +117,7 @@ final class SimulatedDisks {
     void pass(int seconds, RandomGenerator random) {
         for (int second = 0; second < seconds; second++) {
             cluster.simulation.run(Duration.ofSeconds(1));
-            hosts.stream().filter(host -> host.isUp() && !host.frozen).forEach(host -> host.work(this, random));
+            hosts.stream().filter(host -> host.isUp() && !host.frozen).forEach(host -> host.work(random));
         }
         cluster.simulation.settle();
     }
@@ -251,12 +250,10 @@ final class SimulatedDisks {
     }
 
     /** Judges a copy that a node has just overwritten or deleted. */
-    void destroyed(@Nullable Copy copy) {
-        if (copy != null) {
-            requireNone(
-                    without(without(copy.writes(), revived), existing(_ -> true, _ -> true, (_, _) -> true)),
-                    "only a destroyed standby copy had");
-        }
+    void destroyed(Copy copy) {
+        requireNone(
+                without(without(copy.writes(), revived), existing(_ -> true, _ -> true, (_, _) -> true)),
+                "only a destroyed standby copy had");
     }
 
     private void check() {

@@ -1,6 +1,7 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.NodeState;
+import dev.muster.api.ReceiveWork;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.StorageReport;
 import dev.muster.api.StorageWork;
@@ -15,12 +16,15 @@ import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.SimulatedAgent;
 import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.storage.SimulatedDisk.Copy;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +32,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The machine of a {@link SimulatedAgent}: its disk, the work on it, and what the managers are told about it. */
-final class SimulatedHost {
-
+final class SimulatedHost implements SimulatedWork.Site {
     private final Simulation simulation;
+    private final SimulatedDisks disks;
 
     /** The volumes that tasks or works have used since the boot. */
     final Set<String> used = new HashSet<>();
@@ -63,7 +67,8 @@ final class SimulatedHost {
     /** Whether it has more volumes than a report takes. */
     boolean cut;
 
-    SimulatedHost(StorageCluster cluster, String node, SimulatedDisk disk) {
+    SimulatedHost(StorageCluster cluster, SimulatedDisks disks, String node, SimulatedDisk disk) {
+        this.disks = disks;
 
         this.simulation = cluster.simulation;
         this.node = node;
@@ -133,13 +138,16 @@ final class SimulatedHost {
     }
 
     /** One second of the node. Any fault can come between the end of a work and its report. */
-    void work(SimulatedDisks disks, RandomGenerator random) {
+    void work(RandomGenerator random) {
         report();
         var assignments = StorageAssignments.of(simulation.state(), node);
         results.keySet().retainAll(assignments.stream().map(StorageWork::getId).toList());
         for (var work : assignments) {
-            if (!work.hasSend() && !results.containsKey(work.getId()) && random.nextBoolean()) {
-                new SimulatedWork(disks, this, work, simulation.now())
+            if (!work.hasSend()
+                    && !results.containsKey(work.getId())
+                    && random.nextBoolean()
+                    && !waitsForSender(work)) {
+                new SimulatedWork(this, work, simulation.now())
                         .run()
                         .ifPresent(result -> results.put(work.getId(), result));
             }
@@ -150,6 +158,13 @@ final class SimulatedHost {
                 StorageAssignments.reported(simulation.state(), node, result).ifPresent(simulation::replace);
             }
         }
+    }
+
+    private boolean waitsForSender(StorageWork work) {
+        return work.getReceive().getMode() == ReceiveWork.Mode.STANDBY
+                && disks.host(work.getReceive().getPeerId())
+                        .filter(SimulatedHost::isLate)
+                        .isPresent();
     }
 
     /** As the worker's {@code VolumeReporter} does. */
@@ -190,7 +205,53 @@ final class SimulatedHost {
         disk.tombstones.clear();
     }
 
-    boolean uses(String volume) {
+    @Override
+    public String nodeId() {
+        return node;
+    }
+
+    @Override
+    public SimulatedDisk disk() {
+        return disk;
+    }
+
+    @Override
+    public Optional<SimulatedHost> peer(String nodeId) {
+        return disks.host(nodeId).filter(SimulatedHost::isUp);
+    }
+
+    @Override
+    public boolean pull(String image) {
+        return disks.pull(node, image);
+    }
+
+    @Override
+    public Optional<NavigableMap<Instant, Copy>> target() {
+        return disks.targetAway ? Optional.empty() : Optional.of(disks.backups);
+    }
+
+    @Override
+    public void backedUp(Instant at) {
+        disks.unlisted.add(at);
+    }
+
+    @Override
+    public void cloned(Copy copy) {
+        report();
+    }
+
+    @Override
+    public void installed(StorageWork work, Copy copy) {
+        disks.installed(work.getOperationId());
+    }
+
+    @Override
+    public void destroyed(Copy copy) {
+        disks.destroyed(copy);
+    }
+
+    @Override
+    public boolean uses(String volume) {
         return VolumeRecords.users(simulation.state(), List.of(volume), node).stream()
                 .anyMatch(task -> agent().hasContainer(task.getId()));
     }

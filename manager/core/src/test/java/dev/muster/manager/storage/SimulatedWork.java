@@ -13,18 +13,55 @@ import dev.muster.manager.storage.SimulatedDisk.Place;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One work on a simulated disk, with the checks of the worker's {@code Sender}, {@code Receiver} and {@code Installer}. */
-final class SimulatedWork {
-    private final SimulatedDisks disks;
-    private final SimulatedHost host;
+public final class SimulatedWork {
+    private final Site site;
+    private final SimulatedDisk disk;
     private final Map<Place, Copy> copies;
     private final StorageWork work;
     private final Instant now;
     private final StorageReport.Builder report = StorageReport.newBuilder();
+
+    /** The node that does the work, what it can reach, and the rules that watch what happens to the data. */
+    public interface Site {
+        String nodeId();
+
+        SimulatedDisk disk();
+
+        /** Empty if that node cannot be reached. */
+        Optional<? extends Site> peer(String nodeId);
+
+        /** Whether a container has the volume mounted. */
+        default boolean uses(String volume) {
+            return false;
+        }
+
+        /** Whether the node has the image, or gets it. */
+        default boolean pull(String image) {
+            return true;
+        }
+
+        /** The backups by their time; empty if the target is away. */
+        default Optional<NavigableMap<Instant, Copy>> target() {
+            return Optional.empty();
+        }
+
+        default void backedUp(Instant at) {}
+
+        /** Another node is about to keep this copy of one of its volumes. */
+        default void cloned(Copy copy) {}
+
+        default void installed(StorageWork work, Copy copy) {}
+
+        /** A standby copy has been overwritten or deleted. */
+        default void destroyed(Copy copy) {}
+    }
 
     private static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -34,31 +71,24 @@ final class SimulatedWork {
         }
     }
 
-    SimulatedWork(SimulatedDisks disks, SimulatedHost host, StorageWork work, Instant now) {
-        this.disks = disks;
-        this.host = host;
-        this.copies = host.disk.copies;
+    public SimulatedWork(Site site, StorageWork work, Instant now) {
+        this.site = site;
+        this.disk = site.disk();
+        this.copies = disk.copies;
         this.work = work;
         this.now = now;
     }
 
     /** Empty if the node keeps trying. */
-    Optional<StorageReport> run() {
-        if (work.getReceive().getMode() == ReceiveWork.Mode.STANDBY
-                && disks.host(work.getReceive().getPeerId())
-                        .filter(SimulatedHost::isLate)
-                        .isPresent()) {
-            return Optional.empty();
-        }
+    public Optional<StorageReport> run() {
         var volumes = work.getVolumesList();
         try {
-            require(!disks.targetAway || !(work.hasBackup() || work.hasFetch()), "the target is away");
             switch (work.getKindCase()) {
                 case PREPARE ->
                     work.getPrepare()
                             .getContainersMap()
                             .values()
-                            .forEach(spec -> require(disks.pull(host.node, spec.getImage()), "the registry is away"));
+                            .forEach(spec -> require(site.pull(spec.getImage()), "the registry is away"));
                 case BACKUP -> volumes.forEach(this::backUp);
                 case FETCH -> volumes.forEach(this::fetch);
                 case RECEIVE -> receive();
@@ -66,7 +96,7 @@ final class SimulatedWork {
                 case RETIRE -> volumes.forEach(this::retire);
                 case ADOPT ->
                     volumes.forEach(one ->
-                            report.putVersions(one.getName(), advance(host, one).version()));
+                            report.putVersions(one.getName(), advance(site, one).version()));
                 case SEND, PRUNE, STANDBY, KIND_NOT_SET -> {}
             }
         } catch (Failure failure) {
@@ -84,48 +114,52 @@ final class SimulatedWork {
         }
     }
 
-    private static void requireWritable(SimulatedHost host) {
-        require(!host.disk.readOnly, "Read-only file system");
+    private static void requireWritable(Site site) {
+        require(!site.disk().readOnly, "Read-only file system");
     }
 
-    private static Copy read(SimulatedHost from, Place place, DataVersion expected) {
-        var copy = from.disk.copies.get(place);
+    private static Copy read(Site from, Place place, DataVersion expected) {
+        var copy = from.disk().copies.get(place);
         if (copy == null || DataCheck.of(expected, copy.version()) != DataCheck.OK) {
-            throw new Failure(from.node + " lacks the expected data in " + place);
+            throw new Failure(from.nodeId() + " lacks the expected data in " + place);
         }
         return copy;
     }
 
-    private static Copy read(SimulatedHost from, WorkVolume volume) {
+    private static Copy read(Site from, WorkVolume volume) {
         return read(from, Place.of(volume.getName()), volume.getExpected());
     }
 
-    private static Copy advance(SimulatedHost home, WorkVolume volume) {
+    private static Copy advance(Site home, WorkVolume volume) {
         var copy = read(home, volume);
         requireWritable(home);
         if (volume.getGeneration() != 0) {
             copy = copy.at(Math.max(copy.generation() + 1, volume.getGeneration()));
-            home.disk.copies.put(Place.of(volume.getName()), copy);
+            home.disk().copies.put(Place.of(volume.getName()), copy);
         }
         return copy;
     }
 
+    private NavigableMap<Instant, Copy> target() {
+        return site.target().orElseThrow(() -> new Failure("the target is away"));
+    }
+
     /** The clone needs a disk that takes writes. */
     private void backUp(WorkVolume volume) {
-        var copy = advance(host, volume);
-        disks.backups
-                .descendingMap()
+        var target = target();
+        var copy = advance(site, volume);
+        target.descendingMap()
                 .forEach((at, earlier) -> report.putEarlierBuilderIfAbsent(volume.getSeries())
                         .addBackups(backup(at).setVersion(earlier.version())));
-        disks.backups.put(now, copy);
-        disks.unlisted.add(now);
+        target.put(now, copy);
+        site.backedUp(now);
         report.putVersions(volume.getName(), copy.version());
         reportBackup(volume, now);
     }
 
     private void fetch(WorkVolume volume) {
-        requireWritable(host);
-        var backups = new TreeMap<>(disks.backups);
+        var backups = new TreeMap<>(target());
+        requireWritable(site);
         backups.keySet().removeIf(at -> volume.getReplacedList().contains(at.toString()));
         var newest = backups.floorEntry(
                 work.getFetch().hasNotAfter()
@@ -147,23 +181,21 @@ final class SimulatedWork {
     }
 
     private void receive() {
-        requireWritable(host);
+        requireWritable(site);
         var mode = work.getReceive().getMode();
         for (var volume : open()) {
-            var peer = disks.host(work.getReceive().getPeerId())
-                    .filter(SimulatedHost::isUp)
-                    .orElseThrow(() -> new Failure("the sender is away"));
+            var peer = site.peer(work.getReceive().getPeerId()).orElseThrow(() -> new Failure("the sender is away"));
             var found = read(peer, volume);
             if (mode == ReceiveWork.Mode.STANDBY) {
                 var clone = advance(peer, volume);
-                peer.report();
+                peer.cloned(clone);
                 keepUncovered(volume.getName(), found.version());
-                disks.destroyed(copies.put(Place.standby(volume.getName(), volume.getDirectory()), clone));
+                destroyed(copies.put(Place.standby(volume.getName(), volume.getDirectory()), clone));
                 report.putVersions(volume.getName(), clone.version());
             } else {
                 require(
                         !copies.containsKey(Place.of(volume.getName())),
-                        host.node + " has its own volume " + volume.getName());
+                        site.nodeId() + " has its own volume " + volume.getName());
                 copies.put(source(volume), found);
             }
         }
@@ -179,14 +211,14 @@ final class SimulatedWork {
     }
 
     private void install() {
-        requireWritable(host);
+        requireWritable(site);
         for (var volume : open()) {
             read(
-                    host,
+                    site,
                     source(volume),
                     work.getInstall().getStandby() ? volume.getExpected() : DataVersion.getDefaultInstance());
-            require(!isNewerThanOrder(volume), host.node + " has newer data than the managers know of");
-            require(!host.uses(volume.getName()), "the volume is in use");
+            require(!isNewerThanOrder(volume), site.nodeId() + " has newer data than the managers know of");
+            require(!site.uses(volume.getName()), "the volume is in use");
         }
         for (var volume : open()) {
             var copy = Objects.requireNonNull(copies.remove(source(volume)));
@@ -194,11 +226,11 @@ final class SimulatedWork {
             copies.put(
                     Place.of(volume.getName()),
                     new Copy(copy.id(), volume.getGeneration(), copy.writes(), work.getOperationId()));
-            disks.installed(work.getOperationId());
+            site.installed(work, copy);
         }
         work.getVolumesList()
                 .forEach(one -> report.putVersions(
-                        one.getName(), host.disk.look(one.getName()).getVersion()));
+                        one.getName(), disk.look(one.getName()).getVersion()));
     }
 
     /** What the operation installs. */
@@ -218,14 +250,14 @@ final class SimulatedWork {
 
     private boolean isNewerThanOrder(WorkVolume volume) {
         return volume.getGeneration() != 0
-                && host.disk.look(volume.getName()).getVersion().getGeneration() > volume.getGeneration();
+                && disk.look(volume.getName()).getVersion().getGeneration() > volume.getGeneration();
     }
 
     private void retire(WorkVolume volume) {
         var order = work.getRetire();
         var name = volume.getName();
         if (order.getStandby()) {
-            requireWritable(host);
+            requireWritable(site);
             if (order.getSetAside()) {
                 setAside(Place.standby(name, volume.getDirectory()), volume.getAside());
             }
@@ -236,12 +268,18 @@ final class SimulatedWork {
                                 .setGeneration(volume.getGeneration())
                                 .build());
             }
-            disks.destroyed(copies.remove(Place.standby(name, 0)));
-            disks.destroyed(copies.remove(Place.standby(name, 1)));
+            destroyed(copies.remove(Place.standby(name, 0)));
+            destroyed(copies.remove(Place.standby(name, 1)));
         } else if (!isNewerThanOrder(volume)
                 && (order.getInstalledBy().isEmpty() || isInstalled(volume, order.getInstalledBy()))) {
-            require(!host.uses(name), "the volume is in use");
+            require(!site.uses(name), "the volume is in use");
             setAside(Place.of(name), volume.getAside());
+        }
+    }
+
+    private void destroyed(@Nullable Copy copy) {
+        if (copy != null) {
+            site.destroyed(copy);
         }
     }
 
@@ -256,7 +294,7 @@ final class SimulatedWork {
 
     private void setAside(Place place, String chosen) {
         if (copies.containsKey(place)) {
-            requireWritable(host);
+            requireWritable(site);
             var to = new Place(place.volume(), Place.ASIDE + chosen);
             for (int number = 0; to.directory().equals(Place.ASIDE) || copies.containsKey(to); number++) {
                 to = new Place(place.volume(), Place.ASIDE + now.getEpochSecond() + "-" + number);
