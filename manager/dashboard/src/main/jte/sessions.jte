@@ -6,9 +6,7 @@
 <section class="section" id="sign-ins">
   @template.heading(title = "Sign-ins", note = "ending one also closes its shells and logs")
   <div class="stack">
-    @if(!list.kept())
-      <p>Sign-ins are listed once every manager runs this version.</p>
-    @elseif(list.rows().isEmpty())
+    @if(list.rows().isEmpty())
       <p class="muted">None is listed.</p>
     @else
       @template.table(head = @`
@@ -44,7 +42,7 @@
     @endif
     <p class="muted">
       A sign-in that was not used for ${SessionLists.IDLE.toHours()} hours has ended, but may still be listed.
-      Not listed are sign-ins at a proxy, those made while the managers had no majority or one ran an older version,
+      Not listed are sign-ins at a proxy, those made while the managers had no majority ,
       and those before the last ${SessionLists.MAX_PER_ACCOUNT} of an account or the last
       ${SessionLists.MAX_WITHOUT_ACCOUNT} without one. Except at a proxy, <code>muster user logout NAME</code> ends
       these too.

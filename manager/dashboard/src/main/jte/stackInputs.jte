@@ -57,11 +57,7 @@
       </div>
     @endfor
     <p class="muted" id="variable-note">
-      @if(inputs.kept())
-        The cluster keeps the values for the next deploy. Leave a field empty to use the kept one.
-      @else
-        The cluster keeps no values until all managers are upgraded.
-      @endif
+      The cluster keeps the values for the next deploy. Leave a field empty to use the kept one.
     </p>
   @endif
 </div>

@@ -19,6 +19,7 @@ import dev.muster.manager.assembly.recovery.ManagerBackup;
 import dev.muster.manager.assembly.recovery.ManagerRecovery;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.node.upgrade.StateConversions;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
@@ -116,6 +117,7 @@ class ReleasedDataTest {
                 NO_REGISTRY,
                 Repositories.NONE,
                 Outbound.DIRECT,
+                StateConversions.ALL,
                 cause -> {
                     throw new AssertionError("the manager cannot go on", cause);
                 },

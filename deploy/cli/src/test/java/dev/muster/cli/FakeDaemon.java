@@ -245,7 +245,10 @@ public final class FakeDaemon implements AutoCloseable {
                     ? chunks(input)
                     : input.readNBytes(Integer.parseInt(headers.getOrDefault("content-length", "0")));
             Request request = new Request(words[0], words[1], headers, ByteString.copyFrom(body));
-            requests.add(request);
+            // Each command asks for the daemon's version first, which concerns only the tests that answer that.
+            if (!request.path().equals("/_ping") || answers.containsKey("/_ping")) {
+                requests.add(request);
+            }
             Function<Request, byte[]> answer = answers.get(request.path());
             if (answer == null) {
                 answer = answers.get(request.path().split("\\?", 2)[0]);

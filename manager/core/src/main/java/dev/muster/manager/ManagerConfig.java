@@ -3,6 +3,7 @@ package dev.muster.manager;
 import dev.muster.api.FeatureLevel;
 import dev.muster.manager.consensus.raft.RaftConfig;
 import dev.muster.manager.consensus.raft.RaftTimings;
+import dev.muster.manager.state.UpgradeGate;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
  * @param raftAdvertise the HOST:PORT that other managers are told to use for Raft
  * @param timings how long managers wait for each other
  * @param snapshotEntries log entries after which a snapshot is taken
- * @param featureLevel the highest level that this manager announces, at most {@link FeatureLevel#CURRENT}
+ * @param featureLevel the highest level that this manager announces, so that an upgrade waits for it
  */
 public record ManagerConfig(
         Path directory,
@@ -29,10 +30,7 @@ public record ManagerConfig(
         long snapshotEntries,
         int featureLevel) {
     public ManagerConfig {
-        if (featureLevel < 0 || featureLevel > FeatureLevel.CURRENT) {
-            throw new IllegalArgumentException(
-                    "this version supports feature levels from 0 to " + FeatureLevel.CURRENT + ", not " + featureLevel);
-        }
+        UpgradeGate.checkOption(featureLevel);
     }
 
     /** A configuration with the production timings and snapshot interval. */

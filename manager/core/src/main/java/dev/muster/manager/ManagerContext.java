@@ -4,6 +4,7 @@ import dev.muster.api.TimeAndRandomness;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.upgrade.Conversion;
 import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
  * @param images how tags are resolved
  * @param repositories how a backup target is reached
  * @param outbound how the authority for the certificates of routes is reached
+ * @param conversions bring what earlier releases have stored into today's form
  * @param failed called when this manager cannot continue: its log or state cannot be written or read
  * @param identitySeal called with the key that seals the node's TLS key on disk, or empty if it is not to be sealed;
  *     often called with the same value, and called again if it throws
@@ -34,6 +36,7 @@ public record ManagerContext(
         ImageResolver images,
         Repositories repositories,
         Outbound outbound,
+        List<Conversion> conversions,
         Consumer<Throwable> failed,
         Consumer<Optional<byte[]>> identitySeal,
         TimeAndRandomness sources,

@@ -26,7 +26,24 @@ public final class FeatureLevel {
     /** The level of this version. Once it is released, the next feature that needs a level adds a new one. */
     public static final int CURRENT = V0_4_0;
 
+    /** The release that has {@link #PREVIOUS}. */
+    public static final String PREVIOUS_RELEASE = "0.3.0";
+
+    /** The release that has {@link #CURRENT}. */
+    public static final String CURRENT_RELEASE = "0.4.0";
+
     private FeatureLevel() {}
+
+    /**
+     * The one message with which an older program is refused.
+     *
+     * @param subject a node, a daemon or a cluster
+     */
+    public static String tooOld(String subject) {
+        return subject + " is too old for Muster " + CURRENT_RELEASE + ": install " + CURRENT_RELEASE
+                + " there, which keeps the containers running. If the whole cluster is older than " + PREVIOUS_RELEASE
+                + ", restart its daemons together, as the upgrade notes describe";
+    }
 
     /** The message for a user who asks for a feature that the cluster's level does not include. */
     public static String required(String feature, int level) {

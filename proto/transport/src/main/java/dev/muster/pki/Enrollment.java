@@ -3,6 +3,7 @@ package dev.muster.pki;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.IssueCertificateRequest;
 import dev.muster.api.IssueCertificateResponse;
 import dev.muster.api.NodeCaGrpc;
@@ -75,6 +76,7 @@ public final class Enrollment {
                 .setCsrPem(ByteString.copyFrom(CertificateRequests.create(keys, random)))
                 .setToken(token)
                 .setAvailability(availability)
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
         var shortTimeout = Durations.min(timeout, RESTART);
         return attempt(managers, timeout, shortTimeout, address -> {

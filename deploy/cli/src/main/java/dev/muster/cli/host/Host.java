@@ -50,7 +50,7 @@ record Host(Optional<Target> target, LongSupplier nanos) {
         if (!facts.has("command")) {
             return facts;
         }
-        try (Daemon daemon = daemon()) {
+        try (Daemon daemon = daemon().ofAnyVersion()) {
             return new HostFacts(lines, Optional.of(Queries.self(daemon)));
         } catch (UnreachableFailure _) {
             return facts;

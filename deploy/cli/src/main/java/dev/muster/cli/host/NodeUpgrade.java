@@ -80,6 +80,7 @@ public final class NodeUpgrade {
         UpgradePlan plan = UpgradePlan.of(Packages.of(invocation));
         try (var nodes = new Nodes(invocation)) {
             List<Node> all = NaturalOrder.sort(nodes.all(), NodeNames::of);
+            UpgradePlan.requireLastRelease(Queries.cluster(invocation), all);
             Node self = NodeNames.get(invocation, "self");
             var hosts = new UpgradeHosts(invocation.daemon().address(), self, user);
             List<Way> ways = targets.isEmpty() ? hosts.ofNodes(all) : hosts.ofArguments(targets);

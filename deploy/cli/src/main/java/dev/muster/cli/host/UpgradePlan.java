@@ -1,5 +1,7 @@
 package dev.muster.cli.host;
 
+import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
@@ -38,6 +40,23 @@ record UpgradePlan(Packages packages, PackageVersion version) {
                 packages.newest()
                         .orElseThrow(() -> new CommandFailure(
                                 packages.place() + " has no file muster_VERSION_ARCHITECTURE.deb: specify --package")));
+    }
+
+    /** An upgrade host by host would leave the daemons from before the last release without managers. */
+    static void requireLastRelease(Cluster cluster, List<Node> nodes) {
+        Optional<String> old = nodes.stream()
+                .filter(node -> node.hasDescription() && node.getStatus().getState() != NodeState.NODE_DOWN)
+                .filter(node -> node.getDescription().getFeatureLevel() < FeatureLevel.PREVIOUS)
+                .map(node -> "the daemon on " + NodeNames.of(node))
+                .findFirst();
+        if (old.isPresent()) {
+            throw new CommandFailure("No node was changed: " + FeatureLevel.tooOld(old.get()));
+        }
+        if (cluster.getFeatureLevel() < FeatureLevel.PREVIOUS) {
+            throw new CommandFailure("No node was changed: the cluster has feature level " + cluster.getFeatureLevel()
+                    + ", and needs " + FeatureLevel.PREVIOUS
+                    + ". Remove the option --feature-level from all managers, and restart their daemons");
+        }
     }
 
     /**

@@ -40,6 +40,7 @@ public final class VersionCommand {
             invocation.print("Muster version " + build.version() + ", build " + build.commit());
             return;
         }
+        invocation.daemon().ofAnyVersion();
         String format = invocation.text("format");
         if (!format.isEmpty()) {
             Map<String, Object> both = new LinkedHashMap<>();

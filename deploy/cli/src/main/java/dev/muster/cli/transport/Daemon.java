@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client for the daemon, used by one thread. On a unix socket, where connections are cheap, each call has its own
  * connection. Throws {@link DaemonFailure} if the daemon refuses a request, and {@link UnreachableFailure} if it does
- * not answer for any reason.
+ * not answer for any reason, or is too old.
  */
 public final class Daemon implements AutoCloseable {
 
@@ -35,6 +35,7 @@ public final class Daemon implements AutoCloseable {
 
     private final Supplier<DaemonAddress> where;
     private @Nullable DaemonAddress found;
+    private boolean versionChecked;
     private final Connections connections;
     private final LongSupplier nanos;
 
@@ -50,7 +51,9 @@ public final class Daemon implements AutoCloseable {
 
     /** The same daemon with connections of its own, for a slow call. The caller closes it. */
     public Daemon withTimeout(Duration timeout) {
-        return new Daemon(this::address, nanos, timeout);
+        var other = new Daemon(this::address, nanos, timeout);
+        other.versionChecked = versionChecked;
+        return other;
     }
 
     /** The daemon's address. It is looked up on first use, because some commands need no daemon. */
@@ -70,6 +73,12 @@ public final class Daemon implements AutoCloseable {
             throw new UnreachableFailure("The response from the daemon at " + address() + " to " + call.name()
                     + " cannot be read: " + failure.getMessage());
         }
+    }
+
+    /** Accepts a daemon that is too old, for the commands that only show its version or replace it. */
+    public Daemon ofAnyVersion() {
+        versionChecked = true;
+        return this;
     }
 
     /** The JSON of a Docker-compatible route. */
@@ -106,19 +115,40 @@ public final class Daemon implements AutoCloseable {
     }
 
     Connection open() throws IOException {
+        checkVersion();
         return connections.open(address());
     }
 
+    /** Asks before the first request, because a daemon that is too old would carry out a part of it in silence. */
+    private void checkVersion() {
+        if (!versionChecked) {
+            DaemonVersion.check(
+                    address(), send("GET", "/_ping", "", new byte[0]).head().header("server"));
+            versionChecked = true;
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Response(HttpExchange head, byte[] body) {}
+
     private byte[] exchange(String method, String path, String contentType, byte[] body) {
-        HttpExchange exchange;
-        byte[] answer;
+        checkVersion();
+        Response response = send(method, path, contentType, body);
+        if (response.head().status() / 100 != 2) {
+            throw refusal(path, response.head().status(), response.body());
+        }
+        return response.body();
+    }
+
+    private Response send(String method, String path, String contentType, byte[] body) {
         try {
-            Connection connection = open();
+            Connection connection = connections.open(address());
             boolean reusable = false;
             try {
-                exchange = HttpExchange.send(connection, method, path, contentType, body);
-                answer = exchange.bytes(MAX_BYTES);
+                HttpExchange exchange = HttpExchange.send(connection, method, path, contentType, body);
+                byte[] answer = exchange.bytes(MAX_BYTES);
                 reusable = connection.isReusable() && exchange.leavesOpen();
+                return new Response(exchange, answer);
             } finally {
                 if (reusable) {
                     connections.keep(connection);
@@ -129,10 +159,6 @@ public final class Daemon implements AutoCloseable {
         } catch (IOException failure) {
             throw unreachable(failure);
         }
-        if (exchange.status() / 100 != 2) {
-            throw refusal(path, exchange.status(), answer);
-        }
-        return answer;
     }
 
     /** Makes a call that answers with a stream. Returns when the stream ends; there is no timeout between messages. */

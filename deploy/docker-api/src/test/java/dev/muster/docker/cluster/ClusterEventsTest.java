@@ -171,7 +171,7 @@ class ClusterEventsTest {
 
     @Test
     void anAutomaticActIsOneEventWithItsReason() {
-        var cluster = state().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevel.V0_1_0);
+        var cluster = state().cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevel.CURRENT);
         change(MADE, changes -> service(changes).update(cluster.build()));
         var web = state().service("s1").orElseThrow();
         String event = text("service", "run_job", "s1", "\"name\":\"web\",\"reason\":\"due\"", CHANGED);

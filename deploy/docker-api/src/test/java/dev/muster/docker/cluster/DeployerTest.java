@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.Platform;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.api.User;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.service.Hooks;
 import dev.muster.docker.request.DockerRequest;
@@ -22,8 +20,6 @@ import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.text.difference.Differences;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -190,16 +186,6 @@ class DeployerTest {
         assertThatThrownBy(() -> asDeployer(request().setRollback(true))).hasMessageContaining("the volume data");
         asOperator("db:3", plain);
         assertThatThrownBy(() -> update("db:4", _ -> {})).hasMessageContaining("the volume data");
-    }
-
-    @Test
-    void nobodyGetsTheRoleWhileAManagerDoesNotKnowIt() {
-        var change = new ChangeSetBuilder(fixture.now, "test")
-                .update(User.newBuilder().setId("u1").setRole("deployer").build())
-                .build();
-        assertThat(FeatureLevels.refusal(new ControlFixture(FeatureLevel.DEV_BUILD_2).state(), change))
-                .isPresent();
-        assertThat(FeatureLevels.refusal(fixture.state(), change)).isEmpty();
     }
 
     private void migrates(boolean privileged) {

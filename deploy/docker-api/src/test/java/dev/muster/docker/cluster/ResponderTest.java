@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.api.ApiClient;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.User;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
@@ -18,11 +15,8 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.AskedExchange;
 import dev.muster.manager.control.gate.Gate;
-import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,21 +112,5 @@ class ResponderTest {
                         failure -> assertThat(failure.status()).isEqualTo(403))
                 .hasMessageContaining(named + " needs the role " + (named.equals("image") ? "deployer" : "operator"));
         assertThat(stored()).isEqualTo(before);
-    }
-
-    @Test
-    void nobodyGetsTheRoleWhileAManagerDoesNotKnowIt() {
-        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2).state();
-        var user = User.newBuilder().setId("u1").setRole("responder").build();
-        var client = older.cluster().orElseThrow().toBuilder()
-                .addApiClients(ApiClient.newBuilder().setRole("responder"))
-                .build();
-
-        for (var object : List.of(user, client)) {
-            var change =
-                    new ChangeSetBuilder(fixture.now, "test").update(object).build();
-            assertThat(FeatureLevels.refusal(older, change)).isPresent();
-            assertThat(FeatureLevels.refusal(fixture.state(), change)).isEmpty();
-        }
     }
 }

@@ -2,7 +2,6 @@ package dev.muster.docker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
@@ -150,7 +149,7 @@ class DockerVolumesTest {
 
     @Test
     void aManagerAlsoHasClusterVolumes() throws IOException {
-        fixture = new ControlFixture(FeatureLevel.V0_1_0);
+        fixture = new ControlFixture();
         var body = """
             {"Name":"data","Driver":"san","ClusterVolumeSpec":{"Group":"g","AccessMode":{"Scope":"multi","Sharing":"all"}}}\
             """;

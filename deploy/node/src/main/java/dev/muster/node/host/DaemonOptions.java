@@ -4,6 +4,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.manager.state.UpgradeGate;
 import dev.muster.net.config.OverlayConfig;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -234,8 +235,8 @@ public final class DaemonOptions {
     @Option(
             names = "--feature-level",
             paramLabel = "N",
-            description = "As a manager, report no support for cluster features above this level: they stay"
-                    + " off until all managers support them (default: ${DEFAULT-VALUE}, the highest).")
+            description = "As a manager, keep the cluster at this feature level, so that hosts with the last release"
+                    + " can still join (default: ${DEFAULT-VALUE}, the highest).")
     public int featureLevel = FeatureLevel.CURRENT;
 
     @Option(names = "--label", paramLabel = "K=V", description = "An engine label of this node; may be repeated.")
@@ -279,6 +280,7 @@ public final class DaemonOptions {
 
     /** Throws {@link IllegalArgumentException} for the first value that no host could use. */
     void check() {
+        UpgradeGate.checkOption(featureLevel);
         registries.settings();
         containers.defaults();
         metricsPort();

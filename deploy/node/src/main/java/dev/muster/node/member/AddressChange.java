@@ -1,6 +1,5 @@
 package dev.muster.node.member;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Peer;
 import dev.muster.api.SetAddressRequest;
 import dev.muster.api.SetAddressResponse;
@@ -38,7 +37,6 @@ public record AddressChange(Host host, ClusterPart part) {
         Membership next = Memberships.moved(addresses, before, request);
         boolean moves = !next.advertiseAddress().equals(before.advertiseAddress());
         if (manager && moves) {
-            requireFeatureLevel(member);
             next = next.withMoving(true);
         }
         String ip = Memberships.advertisedHost(next);
@@ -76,20 +74,6 @@ public record AddressChange(Host host, ClusterPart part) {
         return next.dataPathAddress().equals(before.dataPathAddress())
                 ? restart.get()
                 : host.worker().containers().node().addresses().afterHandover(restart);
-    }
-
-    /** Without a leader this manager's state may be old. The others check the level again. */
-    private static void requireFeatureLevel(Member member) {
-        boolean tooLow = member.manager()
-                .filter(node -> node.leaderless().isEmpty())
-                .map(node -> node.states().current())
-                .filter(state -> state.cluster().isPresent() && state.featureLevel() < FeatureLevel.V0_2_0)
-                .isPresent();
-        if (tooLow) {
-            throw new ControlFailure(
-                    RpcCode.FAILED_PRECONDITION,
-                    FeatureLevel.required("a new address for a manager", FeatureLevel.V0_2_0));
-        }
     }
 
     private ManagerReach reach(Member member, String ip, HostAddresses addresses, SetAddressRequest request) {

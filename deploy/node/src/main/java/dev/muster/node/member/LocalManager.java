@@ -19,6 +19,7 @@ import dev.muster.node.backup.ResticRepositories;
 import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostPort;
+import dev.muster.node.upgrade.StateConversions;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.TlsContexts;
@@ -279,6 +280,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         host.images(),
                         new ResticRepositories(host.options().dataDir),
                         outbound(),
+                        StateConversions.ALL,
                         cause -> {
                             // A failed manager may report further failures. They must not stop the next manager.
                             if (hasFailed.compareAndSet(false, true)) {

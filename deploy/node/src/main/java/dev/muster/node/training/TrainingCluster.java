@@ -121,6 +121,7 @@ final class TrainingCluster {
                 (image, _) -> new ImageResolver.Resolved(image, List.of()),
                 new ResticRepositories(own),
                 Outbound.DIRECT,
+                List.of(),
                 cause -> cause.printStackTrace(System.err),
                 _ -> {},
                 sources.split(),

@@ -99,7 +99,7 @@ class ImageBackupsTest {
                 new ChangeSetBuilder(START, "test")
                         .create(Cluster.newBuilder()
                                 .setId("c1")
-                                .setFeatureLevel(FeatureLevel.V0_1_0)
+                                .setFeatureLevel(FeatureLevel.CURRENT)
                                 .build())
                         .build());
         return ClusterReducer.apply(

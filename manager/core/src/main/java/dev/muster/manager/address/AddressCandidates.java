@@ -3,7 +3,6 @@ package dev.muster.manager.address;
 import dev.muster.api.AddressReport;
 import dev.muster.api.AddressReport.Role;
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.Node;
@@ -58,10 +57,8 @@ public record AddressCandidates(ClusterState state, FloatingAddress address) {
     public Predicate<Node> eligible() {
         var own = Constraints.of(address.getSpec().getConstraintsList());
         var ofRoutes = RouteNodes.constraints(state);
-        return node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_2_0
-                && !node.getStatus().getAddress().isEmpty()
-                && own.matches(node)
-                && RouteNodes.serves(node, ofRoutes);
+        return node ->
+                !node.getStatus().getAddress().isEmpty() && own.matches(node) && RouteNodes.serves(node, ofRoutes);
     }
 
     /** The ready nodes that could become candidates, drained ones last. */

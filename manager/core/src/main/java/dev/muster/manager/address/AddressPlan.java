@@ -1,7 +1,6 @@
 package dev.muster.manager.address;
 
 import dev.muster.api.AddressReport.Role;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.FloatingAddress.FormerHolder;
@@ -82,11 +81,9 @@ public final class AddressPlan {
                     .setClaims(claims && !AddressCandidates.isDown(node))
                     .setDown(AddressCandidates.isDown(node));
         }
-        if (known.state().featureLevel() >= FeatureLevel.V0_3_0) {
-            var paused = pausedHolders();
-            next.getCandidatesBuilderList().forEach(one -> one.setPausesHook(paused.contains(one.getNodeId())));
-            next.clearGateways().addAllGateways(gateways());
-        }
+        var paused = pausedHolders();
+        next.getCandidatesBuilderList().forEach(one -> one.setPausesHook(paused.contains(one.getNodeId())));
+        next.clearGateways().addAllGateways(gateways());
         if (known.holders().size() == 1 && known.unreportedHolders().isEmpty()) {
             next.clearUnsettledSince();
         } else if (!next.hasUnsettledSince()) {

@@ -80,7 +80,6 @@ public final class AllocatorReconciler implements ControlLoop {
                 failed = networks.failed();
             }
             if (touched.touches(TouchedPart.LINK_MTUS)
-                    || touched.touches(TouchedPart.FEATURE_LEVEL)
                     || touched.services().stream()
                             .anyMatch(id -> state.service(id).isEmpty())) {
                 changeSets.addAll(MtuAllocation.run(state, now, name()));

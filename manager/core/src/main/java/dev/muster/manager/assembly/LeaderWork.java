@@ -12,9 +12,9 @@ import dev.muster.manager.consensus.membership.DataKeyRotator;
 import dev.muster.manager.consensus.membership.DataKeys;
 import dev.muster.manager.consensus.membership.DiskHandover;
 import dev.muster.manager.consensus.membership.EpochWatch;
-import dev.muster.manager.consensus.membership.FeatureLevelRaiser;
 import dev.muster.manager.consensus.membership.KeySender;
 import dev.muster.manager.consensus.membership.ManagerCountReconciler;
+import dev.muster.manager.consensus.membership.ManagerLevels;
 import dev.muster.manager.consensus.membership.ManagerProbe;
 import dev.muster.manager.consensus.membership.MembershipUpdater;
 import dev.muster.manager.control.git.Git;
@@ -49,6 +49,7 @@ import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.security.ca.RootRotationLoop;
 import dev.muster.manager.storage.loop.CsiReconciler;
 import dev.muster.manager.storage.loop.StorageLoops;
+import dev.muster.manager.upgrade.ClusterUpgrade;
 import dev.muster.pki.TlsContexts;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,17 @@ record LeaderWork(
         HealthCache health,
         FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
+        var levels = new ManagerLevels(members, config.featureLevel(), tls, context.loops());
+        new ClusterUpgrade(
+                        term,
+                        context.conversions(),
+                        levels::ask,
+                        context.sources().clock(),
+                        context.failed())
+                .begin(() -> serve(term));
+    }
+
+    private void serve(LeaderTerm term) {
         dispatcher.expectHosts(term);
         Stream.of(
                         Orchestrators.loops(),
@@ -104,7 +116,6 @@ record LeaderWork(
         var handover = new DiskHandover(term, members, members, tls, loops);
         handover.begin();
         usages.watchDisks(() -> handover.diskHangs() ? Map.of(nodeId, hungDisk()) : Map.of());
-        new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         new Autoscaler(usages).begin(term, clock);
         JobRunner.begin(term, jobs(term, handover), context.sources(), context.meters());
         logs.begin(term);

@@ -28,6 +28,7 @@ import dev.muster.manager.security.trust.RootUpdate;
 import dev.muster.manager.security.trust.Signers;
 import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.CertificateRequests;
@@ -180,6 +181,7 @@ public final class NewCluster {
                 .setSubnetSize(request.subnetSize() == 0 ? ClusterSettings.SUBNET_SIZE : request.subnetSize())
                 .setDataPathPort(request.dataPathPort() == 0 ? ClusterSettings.DATA_PATH_PORT : request.dataPathPort())
                 .setFeatureLevel(config.featureLevel());
+        UpgradeGate.markConverted(cluster);
         cluster.getSpecBuilder().getAnnotationsBuilder().setName(ClusterSettings.NAME);
         cluster.setActiveDataKey(dataKey).getDataKeyRotationBuilder().addHolders(raftMemberId);
         unlockKey.ifPresent(key -> cluster.setUnlockKey(key.key()));

@@ -4,7 +4,6 @@ import dev.muster.api.AuditText;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.Consequence;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Timestamps;
@@ -74,8 +73,7 @@ public final class UnseenLosses {
         var stored = state.cluster().orElse(Cluster.getDefaultInstance()).getUnseenLossesList();
         boolean mayEnd =
                 !stored.isEmpty() && (changes.writes(Kind.KIND_SERVICE) || changes.writes(Kind.KIND_OPERATION));
-        if (state.featureLevel() < FeatureLevel.V0_3_0
-                || !(mayEnd || unseen.stream().anyMatch(Consequence::getLoss))) {
+        if (!(mayEnd || unseen.stream().anyMatch(Consequence::getLoss))) {
             return;
         }
         var after = changes.appliedTo(state);

@@ -95,6 +95,13 @@ public final class LeaderTerm implements AutoCloseable {
         start(name, task);
     }
 
+    /** Registers work from one of the term's own threads, which the end of the term may overtake. */
+    public synchronized void ifOpen(Runnable registration) {
+        if (!isClosed()) {
+            registration.run();
+        }
+    }
+
     /** Starts a thread that repeats a pass, with pauses between, until the pass returns false or the term closes. */
     public void repeat(String name, Duration pause, BooleanSupplier pass) {
         fork(name, () -> {

@@ -1,7 +1,6 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
@@ -24,8 +23,6 @@ final class ProxyProblems {
     private static final int MAX_SHOWN = 3;
     private static final String ALL_HOSTS = "";
 
-    private static final String TASK_TLS = "(TLS to tasks)";
-
     /** The nodes, by virtual host and problem. */
     private final Map<String, SortedMap<String, List<Node>>> nodes = new HashMap<>();
 
@@ -33,32 +30,21 @@ final class ProxyProblems {
     private final Optional<Explained> ofCluster;
 
     ProxyProblems(ClusterState state) {
-        var chosen = RouteNodes.chosen(state);
-        ofCluster = chosen.isEmpty()
+        var serving = RouteNodes.serving(state);
+        ofCluster = serving.isEmpty()
                 ? Optional.of(Explained.of(
                         Code.NO_PROXY,
                         "no node serves routes: check --route-constraint and the nodes' label "
                                 + IngressLabel.LABEL.key()))
                 : takenPort(state);
-        for (var node : chosen) {
+        for (var node : serving) {
             var proxy = node.getDescription().getProxy();
-            if (!RouteNodes.knowsRoutes(node)) {
-                add(ALL_HOSTS, "its version of Muster does not support routes: upgrade it", node);
-            } else if (!proxy.getProblem().isEmpty()) {
+            if (!proxy.getProblem().isEmpty()) {
                 add(ALL_HOSTS, proxy.getProblem(), node);
             } else if (!proxy.getRunning()) {
                 add(ALL_HOSTS, "the proxy has not started yet", node);
             }
 
-            if (RouteNodes.knowsRoutes(node) && node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0) {
-                add(TASK_TLS, "its version of Muster does not support TLS to tasks: upgrade it", node);
-                if (RouteNodes.settings(state).getProxyProtocolCount() > 0) {
-                    add(ALL_HOSTS, "its version of Muster does not support the PROXY protocol: upgrade it", node);
-                }
-                if (RouteNodes.settings(state).getMaxHeaderBytes() > 0) {
-                    add(ALL_HOSTS, "its version of Muster does not support --route-max-header-size: upgrade it", node);
-                }
-            }
             proxy.getHostProblemsMap().forEach((host, problem) -> add(host, problem, node));
         }
     }
@@ -86,10 +72,6 @@ final class ProxyProblems {
 
     List<Explained> of(String host) {
         return ofCluster.map(List::of).orElseGet(() -> joined(ALL_HOSTS, host));
-    }
-
-    List<Explained> ofTaskTls() {
-        return joined(TASK_TLS);
     }
 
     private List<Explained> joined(String... keys) {

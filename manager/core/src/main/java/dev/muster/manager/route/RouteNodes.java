@@ -1,7 +1,6 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.RouteSettings;
@@ -31,30 +30,16 @@ public final class RouteNodes {
         return Constraints.of(settings(state).getConstraintsList());
     }
 
-    /** Whether the node gets the routes and their keys. */
+    /** Whether the node gets the routes and their keys. A node outside the mesh does not know where the tasks are. */
     public static boolean serves(Node node, Constraints constraints) {
-        return isChosen(node, constraints) && knowsRoutes(node);
+        return IngressLabel.servesPorts(node) && constraints.matches(node);
     }
 
     /** Those that are not down. A node whose state is unknown serves: a new leader has not heard from it yet. */
     public static List<Node> serving(ClusterState state) {
-        return chosen(state).stream().filter(RouteNodes::knowsRoutes).toList();
-    }
-
-    /** The serving nodes, and those that will serve after their upgrade. */
-    static List<Node> chosen(ClusterState state) {
         var constraints = constraints(state);
         return state.nodes().values().stream()
-                .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN && isChosen(node, constraints))
+                .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN && serves(node, constraints))
                 .toList();
-    }
-
-    static boolean knowsRoutes(Node node) {
-        return node.getDescription().getFeatureLevel() >= FeatureLevel.V0_1_0;
-    }
-
-    /** A node outside the mesh does not know where the tasks are. */
-    private static boolean isChosen(Node node, Constraints constraints) {
-        return IngressLabel.servesPorts(node) && constraints.matches(node);
     }
 }

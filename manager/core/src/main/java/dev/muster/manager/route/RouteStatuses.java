@@ -98,9 +98,6 @@ public final class RouteStatuses {
                             Code.NO_PROXY,
                             "the name must point to a manager, and none serves routes: check --route-constraint"));
         }
-        if (route.getTaskTls()) {
-            proxies.ofTaskTls().forEach(problem -> fail(status, problem));
-        }
         RouteSecrets.usersProblem(route, state::secretNamed)
                 .ifPresent(problem -> fail(status, Explained.of(Code.ROUTE_SECRET, route.getUsersSecret(), problem)));
         if (route.getRedirect().isEmpty()) {

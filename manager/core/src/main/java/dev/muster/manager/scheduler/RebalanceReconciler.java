@@ -1,7 +1,6 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.label.PlacementLabels;
@@ -62,7 +61,6 @@ final class RebalanceReconciler implements ControlLoop {
 
     private static boolean mayBegin(ClusterState state, Service service) {
         return PlacementLabels.REBALANCE.of(service.getSpec()).orElse(false)
-                && state.featureLevel() >= FeatureLevel.V0_1_0
                 && RebalanceRule.refusal(state, service).isEmpty();
     }
 

@@ -68,7 +68,7 @@ final class ChangeSetCheck {
             written.forEach((key, objects) ->
                     ReferenceRules.check(draft, key, objects.before(), objects.after(), this::reject));
         }
-        if (reasons.isEmpty() && changeSet.hasAudit() && FeatureLevels.keepsAudit(before)) {
+        if (reasons.isEmpty() && changeSet.hasAudit() && UpgradeGate.keepsAudit(before)) {
             keepAudit();
         }
         return List.copyOf(reasons);

@@ -1,7 +1,6 @@
 package dev.muster.manager.state;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Fence;
 import dev.muster.api.LogEntry;
 import java.util.ArrayList;
@@ -10,7 +9,7 @@ import java.util.List;
 /**
  * The rule by which the log becomes state, the same on every manager: a pure function of state and entry. It sees no
  * clock, no randomness and no host. Each change set of an entry is taken whole or left out whole, one after the other;
- * {@link ChangeSetCheck} says which. A rule that is new in a {@link FeatureLevel} applies only when the state has that level.
+ * {@link ChangeSetCheck} says which. A rule that is new in a feature level applies only when the state has that level.
  */
 public final class ClusterReducer {
     /** The form of entries that this reducer reads and that proposers write. */
@@ -59,7 +58,7 @@ public final class ClusterReducer {
                 current = check.after();
                 check.touch(touched);
                 verdicts.add(new Verdict.Accepted(current.version()));
-                requireKnownLevel(current);
+                UpgradeGate.requireKnownLevel(current);
             } else {
                 verdicts.add(new Verdict.Rejected(reasons));
             }
@@ -74,12 +73,5 @@ public final class ClusterReducer {
                 .setFence(Fence.newBuilder().setEpoch(state.epoch()))
                 .addChangeSets(changeSet);
         return apply(state, entry.build(), 0);
-    }
-
-    static void requireKnownLevel(ClusterState state) {
-        if (state.featureLevel() > FeatureLevel.CURRENT) {
-            throw new UnreadableLogException("the cluster has feature level " + state.featureLevel()
-                    + ", but this manager supports only level " + FeatureLevel.CURRENT + ": run a newer version");
-        }
     }
 }

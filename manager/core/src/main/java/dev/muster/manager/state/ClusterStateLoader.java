@@ -45,7 +45,7 @@ public final class ClusterStateLoader {
 
     /** The whole state, at the version it had. */
     public ClusterState load(long version) {
-        ClusterReducer.requireKnownLevel(state);
+        UpgradeGate.requireKnownLevel(state);
         return state.withVersion(version);
     }
 }

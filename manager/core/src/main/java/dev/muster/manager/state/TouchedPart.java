@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import dev.muster.api.Cluster;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
-import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
@@ -23,14 +22,6 @@ public enum TouchedPart {
         }
     },
 
-    FEATURE_LEVEL {
-        @Override
-        boolean differs(@Nullable Message before, @Nullable Message after) {
-            return after instanceof Cluster now
-                    && !(before instanceof Cluster was && was.getFeatureLevel() == now.getFeatureLevel());
-        }
-    },
-
     /** Which nodes are members, and in which role: a node was removed, or has another role. */
     NODE_RIGHTS {
         @Override
@@ -39,12 +30,11 @@ public enum TouchedPart {
         }
     },
 
-    /** The MTUs of the nodes' links, and which nodes can follow that of a network. */
+    /** The MTUs of the nodes' links. */
     LINK_MTUS {
         @Override
         boolean differs(@Nullable Message before, @Nullable Message after) {
-            return (before instanceof Node || after instanceof Node)
-                    && !link(before).equals(link(after));
+            return (before instanceof Node || after instanceof Node) && linkMtu(before) != linkMtu(after);
         }
     },
 
@@ -86,13 +76,8 @@ public enum TouchedPart {
                 && (after == null || TaskStates.ended(after) || TaskStates.holds(before) != TaskStates.holds(after));
     }
 
-    private static List<?> link(@Nullable Message node) {
-        return node instanceof Node found
-                ? List.of(
-                        found.getDescription().getNetwork().getLinkMtu(),
-                        found.getDescription().getFeatureLevel(),
-                        found.getStatus().getState() == NodeState.NODE_DOWN)
-                : List.of();
+    private static int linkMtu(@Nullable Message node) {
+        return node instanceof Node found ? found.getDescription().getNetwork().getLinkMtu() : 0;
     }
 
     private static List<?> attachments(@Nullable Message node) {

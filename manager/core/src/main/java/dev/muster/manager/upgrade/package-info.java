@@ -1,5 +1,9 @@
 /**
- * How a cluster goes from one release to the next. May depend on {@code state} and {@code loop}.
+ * How a leader takes its cluster from one release to the next: it raises the feature level, and runs the conversions
+ * of the stored state, which the daemon gives it.
+ *
+ * <p>May depend on {@code dev.muster.manager.state} and {@code dev.muster.manager.loop}. Start reading at
+ * {@link dev.muster.manager.upgrade.ClusterUpgrade}.
  */
 @NullMarked
 package dev.muster.manager.upgrade;

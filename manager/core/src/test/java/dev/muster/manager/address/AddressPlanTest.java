@@ -7,8 +7,6 @@ import dev.muster.api.AddressReport.Role;
 import dev.muster.api.AddressSpec;
 import dev.muster.api.AddressStatus;
 import dev.muster.api.Availability;
-import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.FloatingAddress.Candidate;
 import dev.muster.api.FloatingAddress.FormerHolder;
@@ -73,10 +71,6 @@ class AddressPlanTest {
 
     private AddressStatus status() {
         return AddressStatuses.of(state.build(), address);
-    }
-
-    private void level(int level) {
-        state.put(Cluster.newBuilder().setId("c").setFeatureLevel(level).build());
     }
 
     private void drain(int n) {
@@ -192,11 +186,11 @@ class AddressPlanTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionOrOutsideTheMeshIsNoCandidate() {
+    void aNodeOutsideTheMeshIsNoCandidate() {
         settle(3);
-        change(2, node -> node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0));
         change(3, node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels("muster.ingress", "false"));
-        assertThat(those(_ -> true)).containsExactly("n1");
+
+        assertThat(those(_ -> true)).containsExactly("n1", "n2");
     }
 
     @Test
@@ -204,11 +198,8 @@ class AddressPlanTest {
         address = address.toBuilder()
                 .setSpec(address.getSpec().toBuilder().setHook("/bin/true"))
                 .build();
-        level(FeatureLevel.V0_2_0);
         settle(3);
         report(2, Role.HOLDER);
-        assertThat(those(Candidate::getPausesHook)).isEmpty();
-        level(FeatureLevel.V0_3_0);
         assertThat(those(Candidate::getPausesHook)).containsExactly("n2");
         amend(1, report -> report.setProblem("no gateway"));
         assertThat(those(Candidate::getPausesHook)).containsExactly("n1");
@@ -218,7 +209,6 @@ class AddressPlanTest {
 
     @Test
     void candidatesLearnWhichGatewaysAnswer() {
-        level(FeatureLevel.V0_3_0);
         settle(3);
         amend(1, report -> report.setGateway("192.0.2.9"));
         amend(2, report -> report.setGateway("no address"));

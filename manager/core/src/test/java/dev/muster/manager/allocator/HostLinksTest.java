@@ -3,7 +3,6 @@ package dev.muster.manager.allocator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.manager.control.network.Networks;
@@ -33,14 +32,6 @@ class HostLinksTest {
                     .setLinkMtu(linkMtu)
                     .clearSubnets()
                     .addAllSubnets(List.of(subnets));
-            return builder;
-        });
-        cluster.settle();
-    }
-
-    private void level(String node, int level) {
-        cluster.node(node, builder -> {
-            builder.getDescriptionBuilder().setFeatureLevel(level);
             return builder;
         });
         cluster.settle();
@@ -109,20 +100,6 @@ class HostLinksTest {
         cluster.run(Duration.ofMinutes(1));
 
         assertThat(mtu("used")).isEqualTo(1230);
-    }
-
-    @Test
-    void networksGetTheirMtuWhenTheLastNodeIsUpgraded() {
-        level("node2", FeatureLevel.V0_1_0);
-        report("node1", 1420);
-        create("used");
-        cluster.create(Specs.on(Specs.replicated("web", 1), "used"));
-        cluster.settle();
-        assertThat(mtu("used")).isZero();
-
-        level("node2", FeatureLevel.V0_2_0);
-
-        assertThat(mtu("used")).isEqualTo(1370);
     }
 
     @Test

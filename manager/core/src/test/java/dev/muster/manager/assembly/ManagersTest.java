@@ -20,6 +20,8 @@ import dev.muster.manager.ManagerSuperseded;
 import dev.muster.manager.assembly.TestNodes.Running;
 import dev.muster.manager.assembly.recovery.ManagerRecovery;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.UpgradeGate;
+import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.NodeIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,27 +112,42 @@ class ManagersTest {
     }
 
     @Test
-    void managersOfTwoVersionsWorkTogetherAndTheLevelRisesWithTheLastOfThem() {
-        var first = managers.found(FeatureLevel.DEV_BUILD_1);
+    void theLevelRisesWithTheLastManagerAndThenOlderOnesAreRefused() {
+        var first = managers.found(FeatureLevel.PREVIOUS);
         var second = managers.join("m2", first);
         createConfig(second, "both");
-        for (var through : managers.running()) {
-            assertThatThrownBy(() -> through.manager().control().dashboard().open())
-                    .isInstanceOf(ControlFailure.class)
-                    .hasMessageContaining("this change requires feature level 5: upgrade all managers first");
-        }
+        describeAll(first);
+        assertThat(second.manager().states().current().featureLevel()).isEqualTo(FeatureLevel.PREVIOUS);
 
         managers.stop(first);
-        var upgraded = managers.restart(first, first.config().withFeatureLevel(5), TestNodes::fail);
-        await("the level rises", () -> upgraded.manager().states().current().featureLevel() == 5);
-        await("it rises everywhere", () -> second.manager().states().current().featureLevel() == 5);
+        var upgraded = managers.restart(first, first.config().withFeatureLevel(FeatureLevel.CURRENT), TestNodes::fail);
+
+        for (var one : managers.running()) {
+            await(
+                    "the upgrade ends",
+                    () -> UpgradeGate.isCurrent(one.manager().states().current()));
+        }
         assertThat(configs(upgraded)).containsExactly("both");
         assertRefused(
                 TestNodes.enroll(second),
-                managers.config("old").withFeatureLevel(1),
+                managers.config("old").withFeatureLevel(FeatureLevel.PREVIOUS),
                 second,
-                "the cluster has feature level 5",
-                "run a newer version");
+                FeatureLevel.tooOld("this manager"));
+    }
+
+    /** Gives all nodes the description that their agents would send. */
+    private static void describeAll(Running leader) {
+        var states = leader.manager().states();
+        new Writer(leader.manager().term().orElseThrow().proposer(), states, TestNodes.SOURCES.clock())
+                .commit("test", (state, changes) -> {
+                    state.nodes()
+                            .values()
+                            .forEach(node -> changes.update(node.toBuilder()
+                                    .setDescription(
+                                            node.getDescription().toBuilder().setFeatureLevel(FeatureLevel.CURRENT))
+                                    .build()));
+                    return state;
+                });
     }
 
     @Test

@@ -105,6 +105,7 @@ final class TestNodes implements AutoCloseable {
                 NO_REGISTRY,
                 Repositories.NONE,
                 Outbound.DIRECT,
+                List.of(),
                 failed,
                 _ -> {},
                 SOURCES,

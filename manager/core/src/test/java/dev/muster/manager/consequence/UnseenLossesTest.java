@@ -8,7 +8,6 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.Consequence;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.DismissProblemRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Mount;
@@ -174,20 +173,6 @@ class UnseenLossesTest {
 
         storage.calls.restore(RestoreVolumeRequest.newBuilder().setName("data").build());
         assertThat(warnings()).isEmpty();
-    }
-
-    @Test
-    void anEarlierFeatureLevelStoresNothingAndStillSaysIt() {
-        cluster.restore(new ChangeSetBuilder(cluster.now(), "test")
-                .update(cluster.state().cluster().orElseThrow().toBuilder()
-                        .setFeatureLevel(FeatureLevel.V0_2_0)
-                        .build())
-                .appliedTo(cluster.state()));
-
-        assertThat(update(database("data", Map.of()), false).getWarningsList())
-                .containsExactly("data is no longer backed up");
-        assertThat(cluster.state().cluster().orElseThrow().getUnseenLossesList())
-                .isEmpty();
     }
 
     @Test

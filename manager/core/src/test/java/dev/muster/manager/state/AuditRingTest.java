@@ -42,7 +42,7 @@ class AuditRingTest {
     }
 
     @Test
-    void managersOfAnEarlierVersionKeepNothingOfWhoDidWhat() {
+    void aLogOfTheFirstLevelIsReplayedWithoutItsEntries() {
         apply(changes().create(cluster("c").toBuilder().setFeatureLevel(1).build()));
         apply(changes().create(config("c1", "one")).audit(AuditEntry.getDefaultInstance()));
         assertThat(state.configs()).hasSize(1);

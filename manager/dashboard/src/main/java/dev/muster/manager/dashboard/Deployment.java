@@ -95,7 +95,7 @@ record Deployment(Calls calls) {
 
     private Preview plan(
             Form form, StoredStack stored, EditedStack edited, StackResult.Parsed parsed, StackInputsView inputs) {
-        if (stored.keepsInputs() && !StackTexts.fits(edited.reading().inputs())) {
+        if (!StackTexts.fits(edited.reading().inputs())) {
             return new Preview(
                     PlanView.refused(List.of("Its variables, env files and included files have more than "
                             + SizeText.of(StackTexts.MAX_BYTES)

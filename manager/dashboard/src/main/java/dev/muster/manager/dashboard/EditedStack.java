@@ -238,8 +238,7 @@ final class EditedStack {
                 names.stream()
                         .limit(MAX_FIELDS)
                         .map(name -> new Input(name, name, source(name, problems), ""))
-                        .toList(),
-                stored.keepsInputs());
+                        .toList());
     }
 
     private String relative(String path) {

@@ -7,16 +7,12 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
 import dev.muster.api.AuditText;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.CreateUserRequest;
 import dev.muster.api.DashboardState;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.gate.AskedExchange;
-import dev.muster.manager.control.user.SecondFactors;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.security.login.SessionLists;
-import dev.muster.manager.security.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;
@@ -173,27 +169,6 @@ class AccountTest {
         assertThat(page(ann(), "/account"))
                 .contains("None is listed", "no majority")
                 .doesNotContain("this one");
-    }
-
-    @Test
-    void nothingIsListedWhileAManagerIsOlder() {
-        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2);
-        var users = older.control.users();
-        users.create(CreateUserRequest.newBuilder()
-                .setName("ann")
-                .setRole("viewer")
-                .setPassword(PASSWORD)
-                .build());
-        var session = ListedSession.newBuilder().setName("ann").build();
-
-        assertThat(users.signIn(session, PASSWORD, SecondFactors.Proof.NONE, false))
-                .isInstanceOf(SignIn.Known.class);
-        older.control.dashboard().noteLogin(session);
-
-        assertThat(older.state().userNamed("ann").orElseThrow().getSessionsList())
-                .isEmpty();
-        assertThat(older.state().cluster().orElseThrow().getDashboard().getSessionsList())
-                .isEmpty();
     }
 
     @Test

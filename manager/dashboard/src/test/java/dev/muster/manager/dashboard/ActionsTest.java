@@ -49,7 +49,10 @@ class ActionsTest {
     @BeforeEach
     void cluster() {
         log.propose(new ChangeSetBuilder(Simulation.START, "test")
-                .create(Cluster.newBuilder().setId("c").setFeatureLevel(1).build())
+                .create(Cluster.newBuilder()
+                        .setId("c")
+                        .setFeatureLevel(FeatureLevel.CURRENT)
+                        .build())
                 .create(Specs.node("node1").build())
                 .build());
         control.services()

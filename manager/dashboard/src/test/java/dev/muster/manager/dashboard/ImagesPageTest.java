@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import dev.muster.api.Blob;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Platform;
@@ -32,7 +31,7 @@ class ImagesPageTest {
     private static final String OLD = "sha256:" + "a".repeat(64);
     private static final String NEW = "sha256:" + "b".repeat(64);
 
-    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
+    private final LoginCluster cluster = new LoginCluster();
     private final LoginClusterPages pages = new LoginClusterPages(cluster);
 
     @BeforeEach

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.TrustedKey;
 import dev.muster.api.image.SigningKeys;
 import dev.muster.manager.image.registry.FakeRegistries;
@@ -17,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RegistriesPageTest {
-    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
+    private final LoginCluster cluster = new LoginCluster();
     private final LoginClusterPages pages = new LoginClusterPages(cluster);
 
     private String page(UserRole role, String query) throws IOException {

@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.service.Replicas;
@@ -36,7 +35,6 @@ public record AutoscaleSpec(int min, int max, Optional<Double> cpu, Optional<Dou
     public static final Label<AutoscaleSpec> LABEL = new Label<>(
                     "muster.autoscale",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     ValueType.options(AutoscaleSpec::read, MIN, MAX, CPU, REQUESTS),
                     "Adjust the number of replicas to the load",
                     "min=2,max=10,cpu=0.5")

@@ -4,7 +4,6 @@ import static dev.muster.api.label.LabelPlace.SERVICE;
 
 import dev.muster.api.CanaryCounts;
 import dev.muster.api.EndpointSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
@@ -85,7 +84,6 @@ public record CanarySpec(
     public static final Label<CanarySpec> LABEL = new Label<>(
                     "muster.canary",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     ValueType.options(CanarySpec::read, TASKS, TRAFFIC, PROMOTE, KEEP, ERRORS, PREVIEW),
                     "Try each update on additional tasks first",
                     "tasks=1,traffic=5%,promote=10m")

@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.TaskSpec;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,7 +35,6 @@ public record CsiLabel(String name, Path socket, boolean controller) {
     public static final Label<CsiLabel> LABEL = new Label<>(
                     "muster.csi",
                     SERVICE,
-                    FeatureLevel.DEV_BUILD_1,
                     ValueType.options(
                             options -> new CsiLabel(
                                     options.get(NAME), Path.of(options.get(SOCKET)), options.get(CONTROLLER)),

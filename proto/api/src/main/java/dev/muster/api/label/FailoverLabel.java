@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
@@ -15,7 +14,6 @@ public final class FailoverLabel {
     public static final Label<Duration> LABEL = new Label<>(
                     "muster.failover",
                     SERVICE,
-                    FeatureLevel.V0_3_0,
                     ValueType.duration("0s", "720h"),
                     "Fail over when the host is lost, if that loses at most this much time of writes",
                     "5m")

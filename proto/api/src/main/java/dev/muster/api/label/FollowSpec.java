@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.image.ImageReference;
 import java.time.Duration;
@@ -17,7 +16,6 @@ public record FollowSpec(ImageReference tag, Duration interval) {
     public static final Label<Duration> LABEL = new Label<>(
                     "muster.follow",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     ValueType.duration("10s", "168h"),
                     "Check the image's tag at this interval, and deploy each new image",
                     "5m")

@@ -1,17 +1,11 @@
 package dev.muster.api.label;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 
 /** The label that takes a node out of the routing mesh: its tasks get clients through other nodes, but it opens no published port. */
 public final class IngressLabel {
     public static final Label<Boolean> LABEL = new Label<>(
-                    "muster.ingress",
-                    LabelPlace.NODE,
-                    FeatureLevel.DEV_BUILD_1,
-                    ValueType.BOOLEAN,
-                    "Serve published ports and routes",
-                    "false")
+                    "muster.ingress", LabelPlace.NODE, ValueType.BOOLEAN, "Serve published ports and routes", "false")
             .titled(LabelTopic.ROUTES, "Ingress")
             .withDefault("true");
 

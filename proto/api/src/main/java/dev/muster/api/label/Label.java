@@ -13,7 +13,6 @@ import java.util.function.Function;
 /**
  * The declaration of a label that is a setting. Pure.
  *
- * @param level the {@link FeatureLevel} that the cluster needs for it
  * @param help one sentence without a period, for the flag and the manual
  * @param example a valid value
  * @param defaultValue what applies without the label; empty if nothing does
@@ -24,7 +23,6 @@ import java.util.function.Function;
 public record Label<T>(
         String key,
         LabelPlace place,
-        int level,
         ValueType<T> type,
         String help,
         String example,
@@ -40,11 +38,10 @@ public record Label<T>(
      */
     public record Caption(LabelTopic topic, String title, List<String> modes) {}
 
-    public Label(String key, LabelPlace place, int level, ValueType<T> type, String help, String example) {
+    public Label(String key, LabelPlace place, ValueType<T> type, String help, String example) {
         this(
                 key,
                 place,
-                level,
                 type,
                 help,
                 example,
@@ -55,17 +52,17 @@ public record Label<T>(
     }
 
     public Label<T> withDefault(String value) {
-        return new Label<>(key, place, level, type, help, example, value, flag, obstacle, caption);
+        return new Label<>(key, place, type, help, example, value, flag, obstacle, caption);
     }
 
     /** {@code muster.schedule.options} gets {@code --schedule-options}. */
     public Label<T> withFlag() {
         var name = key.substring(Labels.PREFIX.length()).replace('.', '-');
-        return new Label<>(key, place, level, type, help, example, defaultValue, name, obstacle, caption);
+        return new Label<>(key, place, type, help, example, defaultValue, name, obstacle, caption);
     }
 
     public Label<T> unless(BiFunction<T, ServiceSpec, Optional<String>> unsuitable) {
-        return new Label<>(key, place, level, type, help, example, defaultValue, flag, unsuitable, caption);
+        return new Label<>(key, place, type, help, example, defaultValue, flag, unsuitable, caption);
     }
 
     /** See {@link Caption}. */
@@ -73,7 +70,6 @@ public record Label<T>(
         return new Label<>(
                 key,
                 place,
-                level,
                 type,
                 help,
                 example,
@@ -85,7 +81,7 @@ public record Label<T>(
 
     /** The same label, read as another type. It suits every service. */
     public <R> Label<R> as(ValueType<R> other) {
-        return new Label<>(key, place, level, other, help, example);
+        return new Label<>(key, place, other, help, example);
     }
 
     /** The least role that may set it: that of the call which writes its object. */
@@ -99,7 +95,7 @@ public record Label<T>(
         return service.getAnnotations().containsLabels(key);
     }
 
-    /** The value, or the default. Empty if the value is invalid: earlier versions stored any label. */
+    /** The value, or the default. Empty if the value is invalid, as it can be in a stored object. */
     public Optional<T> of(Map<String, String> labels) {
         try {
             return parse(labels);

@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.container.MountRules;
@@ -13,12 +12,7 @@ import java.util.Optional;
 /** The labels that the scheduler reads. */
 public final class PlacementLabels {
     public static final Label<Boolean> REBALANCE = new Label<>(
-                    "muster.rebalance",
-                    SERVICE,
-                    FeatureLevel.V0_1_0,
-                    ValueType.BOOLEAN,
-                    "Move tasks to new nodes",
-                    "true")
+                    "muster.rebalance", SERVICE, ValueType.BOOLEAN, "Move tasks to new nodes", "true")
             .titled(LabelTopic.PLACEMENT, "Rebalance")
             .withDefault("false")
             .withFlag()
@@ -28,7 +22,6 @@ public final class PlacementLabels {
     public static final Label<Integer> PRIORITY = new Label<>(
                     "muster.priority",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     ValueType.number(-1_000_000, 1_000_000),
                     "Pending tasks with a higher priority are placed first",
                     "10")

@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Route;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.text.ShownText;
@@ -23,7 +22,6 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
     public static final Label<Route> LABEL = new Label<>(
                     "muster.route",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     RouteSpec.TYPE,
                     "Serve a host name over HTTPS; more routes use muster.route.NAME",
                     "shop.example.com/api,port=8080")

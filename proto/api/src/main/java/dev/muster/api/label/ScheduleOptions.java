@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ServiceSpec;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -19,12 +18,7 @@ import java.util.Optional;
 public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Optional<Duration> timeout) {
     /** The schedule itself. Only managers read its fields. */
     public static final Label<String> TIMES = new Label<>(
-                    "muster.schedule",
-                    SERVICE,
-                    FeatureLevel.V0_1_0,
-                    ValueType.CRON,
-                    "Run a job on a schedule",
-                    "30 2 * * *")
+                    "muster.schedule", SERVICE, ValueType.CRON, "Run a job on a schedule", "30 2 * * *")
             .titled(LabelTopic.SCHEDULE, "Schedule")
             .withFlag()
             .unless((_, service) -> needsJob(service));
@@ -53,7 +47,6 @@ public record ScheduleOptions(ZoneId zone, boolean replaces, Duration late, Opti
     public static final Label<ScheduleOptions> LABEL = new Label<>(
                     "muster.schedule.options",
                     SERVICE,
-                    FeatureLevel.V0_1_0,
                     ValueType.options(ScheduleOptions::read, ZONE, OVERLAP, LATE, TIMEOUT),
                     "Options of the schedule",
                     "zone=Europe/Berlin,overlap=skip,late=1h,timeout=2h")

@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.SERVICE;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.service.Replicas;
 import java.util.Optional;
@@ -14,7 +13,6 @@ public final class UnhealthyLabel {
     public static final Label<String> LABEL = new Label<>(
                     "muster.unhealthy",
                     SERVICE,
-                    FeatureLevel.V0_3_0,
                     ValueType.choice("replace", KEEP).suggesting("Replace them", "Keep them running"),
                     "Replace an unhealthy task, or keep it running without new connections",
                     KEEP)

@@ -1,7 +1,5 @@
 package dev.muster.api.label;
 
-import static dev.muster.api.FeatureLevel.DEV_BUILD_1;
-import static dev.muster.api.FeatureLevel.V0_1_0;
 import static dev.muster.api.label.LabelPlace.MOUNT;
 
 import java.time.Duration;
@@ -14,14 +12,13 @@ import java.util.stream.Stream;
 /** The labels that have an effect on the volume of a service's mount. */
 public final class VolumeLabels {
     public static final Label<String> BACKUP = new Label<>(
-                    "muster.backup", MOUNT, V0_1_0, ValueType.CRON, "Back up on a schedule, in UTC", "@hourly")
+                    "muster.backup", MOUNT, ValueType.CRON, "Back up on a schedule, in UTC", "@hourly")
             .titled(LabelTopic.BACKUPS, "Backup schedule");
 
     /** The counts by the names of their periods. */
     public static final Label<Map<String, Integer>> KEEP = new Label<>(
                     "muster.backup.keep",
                     MOUNT,
-                    V0_1_0,
                     counts("last", "hourly", "daily", "weekly", "monthly", "yearly"),
                     "How many backups to keep: last, hourly, daily, weekly, monthly, yearly",
                     "last=3,daily=7")
@@ -31,7 +28,6 @@ public final class VolumeLabels {
     public static final Label<String> MODE = new Label<>(
                     "muster.backup.mode",
                     MOUNT,
-                    V0_1_0,
                     ValueType.choice("clone", "live").suggesting("From a clone", "In place, without a freeze"),
                     "A clone freezes the containers briefly. In place, files may change during the backup",
                     "live")
@@ -41,7 +37,6 @@ public final class VolumeLabels {
     public static final Label<Duration> STANDBY = new Label<>(
                     "muster.standby",
                     MOUNT,
-                    V0_1_0,
                     ValueType.duration("10s", "720h").suggesting("1m", "5m", "1h"),
                     "Update a copy on another node at this interval",
                     "1m")
@@ -51,7 +46,6 @@ public final class VolumeLabels {
     public static final Label<Boolean> MAY_START_EMPTY = new Label<>(
                     "muster.start-empty",
                     MOUNT,
-                    DEV_BUILD_1,
                     ValueType.BOOLEAN.readBy(text -> Optional.of(Boolean.parseBoolean(text))),
                     "For caches: a task may start with an empty volume on any node",
                     "true")
@@ -61,7 +55,6 @@ public final class VolumeLabels {
     public static final Label<String> BEFORE = new Label<>(
                     "muster.backup.before",
                     LabelPlace.SERVICE,
-                    DEV_BUILD_1,
                     ValueType.of("a shell command", Optional::of),
                     "Run this before each backup of the service's volumes",
                     "sync")

@@ -1,6 +1,5 @@
 package dev.muster.api.network;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.NetworkSpec;
 import java.util.Optional;
 
@@ -28,15 +27,5 @@ public final class NetworkFeatures {
     public static Optional<Integer> vni(NetworkSpec spec) {
         return Optional.ofNullable(spec.getDriver().getOptionsMap().get(VNI))
                 .map(list -> Integer.valueOf(list.split(",", 2)[0]));
-    }
-
-    /** The lowest feature level of agents that can join the network. */
-    public static int agentLevel(NetworkSpec spec) {
-        if (NetworkDriver.MACVLAN.drives(spec)) {
-            return FeatureLevel.V0_1_0;
-        }
-        return spec.getIpv6() || encrypted(spec) || spec.getIpam().getConfigsCount() > 1
-                ? FeatureLevel.DEV_BUILD_2_AGENT
-                : 0;
     }
 }

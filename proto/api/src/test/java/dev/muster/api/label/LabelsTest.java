@@ -2,7 +2,6 @@ package dev.muster.api.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import java.io.IOException;
@@ -48,7 +47,6 @@ class LabelsTest {
             assertThat(label.of(Map.of()).isPresent())
                     .as(label.key())
                     .isEqualTo(!label.defaultValue().isEmpty());
-            assertThat(label.level()).isLessThanOrEqualTo(FeatureLevel.CURRENT);
             label.type().options().stream()
                     .filter(option -> !option.defaultValue().isEmpty())
                     .forEach(option -> assertThat(option.type().reader().apply(option.defaultValue()))

@@ -1,6 +1,5 @@
 package dev.muster.manager.consensus.membership;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.MoveManagerRequest;
 import dev.muster.api.Node;
 import dev.muster.manager.state.ClusterState;
@@ -59,9 +58,6 @@ public record ManagerMoves(String nodeId, Writer writer, ManagerProbe probe, Con
                 .filter(known -> known.getManagerStatus().getRaftMemberId().equals(request.getRaftMemberId()))
                 .orElseThrow(() -> refused("it does not know member " + request.getRaftMemberId() + " yet"))
                 .toBuilder();
-        if (state.featureLevel() < FeatureLevel.V0_2_0) {
-            throw refused(FeatureLevel.required("a new address for a manager", FeatureLevel.V0_2_0));
-        }
         node.getManagerStatusBuilder().setAddress(request.getAddress()).setRaftAddress(request.getRaftAddress());
         return node.build();
     }

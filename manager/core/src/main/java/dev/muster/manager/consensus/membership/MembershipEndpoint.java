@@ -14,6 +14,7 @@ import dev.muster.api.MoveManagerResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Reachability;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.proposal.ReadFailedException;
 import dev.muster.manager.state.write.WriteFailure;
 import dev.muster.manager.state.write.Writer;
@@ -61,13 +62,9 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
                             Status.FAILED_PRECONDITION,
                             "node " + node.getId() + " has the role worker: promote it first (muster node promote)");
                 }
-                if (request.getFeatureLevel() < state.featureLevel()) {
-                    throw refused(
-                            Status.FAILED_PRECONDITION,
-                            "the cluster has feature level " + state.featureLevel()
-                                    + ", but this manager supports only level " + request.getFeatureLevel()
-                                    + ": run a newer version on it");
-                }
+                UpgradeGate.refusal(state, request).ifPresent(why -> {
+                    throw refused(Status.FAILED_PRECONDITION, why);
+                });
                 StateBounds.refusal(state.heapBytes(), request.getHeapBytes()).ifPresent(why -> {
                     throw refused(Status.FAILED_PRECONDITION, why);
                 });

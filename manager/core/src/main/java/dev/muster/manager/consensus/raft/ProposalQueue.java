@@ -99,8 +99,7 @@ final class ProposalQueue implements AutoCloseable {
                 .toList();
         try {
             var gate = ProposalGate.of(states.current());
-            // The manager that received the request checks this too, but it may run an older version, and the leader's
-            // loops do not check.
+            // The manager that received a request checks this too, but the leader's loops do not.
             var full = disk.refusal();
             own.forEach(one -> gate.apply(one.changeSet).or(() -> full).ifPresent(one::complete));
             enqueue(origin, own.stream().filter(one -> one.result == null).toList());

@@ -1,7 +1,6 @@
 package dev.muster.manager.control.image;
 
 import dev.muster.api.Actor;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FindLayersRequest;
 import dev.muster.api.FindLayersResponse;
 import dev.muster.api.Kind;
@@ -64,16 +63,11 @@ public final class ImageShares {
 
     /** Refuses a name that must not be shared. Runs before the upload, and again when the name moves. */
     private static void admit(ClusterState state, ImageReference name) {
-        requireLevel(state);
         if (SharedImages.named(state, name).isEmpty()
                 && state.objects(Kind.KIND_SHARED_NAME).size() >= MAX_IMAGES) {
             throw ControlFailure.precondition(
                     "a cluster has at most " + MAX_IMAGES + " shared names: remove some with `muster image unshare`");
         }
-    }
-
-    private static void requireLevel(ClusterState state) {
-        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "sharing images");
     }
 
     public FindLayersResponse find(FindLayersRequest request) {
@@ -92,9 +86,6 @@ public final class ImageShares {
     }
 
     public UploadLayerResponse upload(UploadLayerRequest request) {
-        if (transactions.afterwards().featureLevel() < FeatureLevel.V0_1_0) {
-            requireLevel(transactions.read());
-        }
         long offset = inStore(here -> here.uploads().receive(request));
         return UploadLayerResponse.newBuilder().setOffset(offset).build();
     }

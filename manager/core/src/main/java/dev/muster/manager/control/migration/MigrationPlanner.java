@@ -160,9 +160,6 @@ record MigrationPlanner(
         dockers.forEach((host, docker) -> {
             if (!docker.getProblem().isEmpty()) {
                 response.addBlockers(docker.getProblem());
-            } else if (!SwarmHosts.isCurrent(clusters.state(), host)) {
-                response.addBlockers("Muster on " + host.getHostname()
-                        + " is too old to keep all the data of Docker's containers. Upgrade it");
             } else if (!docker.getNodeId().equals(host.getSwarmNodeId())) {
                 response.addBlockers(
                         "Muster's node " + host.getHostname() + " is another host than the swarm's node of that name");

@@ -2,7 +2,6 @@ package dev.muster.manager.control.migration;
 
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerHostRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GroupPlan;
 import dev.muster.api.Migration;
 import dev.muster.api.MigrationHost;
@@ -93,7 +92,6 @@ public record MigrationPlans(
     }
 
     private MigrationPlanner.Plan plan(TwoClusters clusters, PlanMigrationRequest request) {
-        ControlFailure.requireLevel(clusters.state(), FeatureLevel.V0_3_0, "a migration");
         var hosts = new SwarmHosts(
                 nodes,
                 clusters.state(),

@@ -5,7 +5,6 @@ import com.google.protobuf.MessageLite;
 import dev.muster.api.ContainerOrder;
 import dev.muster.api.DockerHost;
 import dev.muster.api.DockerHostRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.MigratedService;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
@@ -17,7 +16,6 @@ import dev.muster.manager.control.container.NodeAnswer;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,11 +48,6 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
                 hosts.stream().filter(host -> nodeIds.test(host.getNodeId())).toList());
     }
 
-    /** An earlier node neither describes Docker's containers nor takes orders for them. */
-    static boolean isCurrent(ClusterState state, MigrationHost host) {
-        return FeatureLevels.nodeKnows(state, host.getNodeId(), FeatureLevel.V0_3_0);
-    }
-
     void order(ContainerOrder.Action action, List<MigratedService> services) {
         order(ContainerOrder.newBuilder()
                 .setAction(action)
@@ -64,9 +57,7 @@ record SwarmHosts(NodeChannel channel, ClusterState state, List<MigrationHost> h
     }
 
     void order(ContainerOrder order) {
-        each(host -> isCurrent(state, host)
-                ? ask(host, NodeCall.ORDER_CONTAINERS, order, QUICK)
-                : Empty.getDefaultInstance());
+        each(host -> ask(host, NodeCall.ORDER_CONTAINERS, order, QUICK));
     }
 
     boolean isReady(String nodeId) {

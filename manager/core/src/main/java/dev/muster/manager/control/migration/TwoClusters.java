@@ -3,7 +3,6 @@ package dev.muster.manager.control.migration;
 import dev.muster.api.Availability;
 import dev.muster.api.Cluster;
 import dev.muster.api.ConfigReference;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.MigrationHost;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
@@ -54,17 +53,13 @@ record TwoClusters(ClusterState state, SwarmSnapshot swarm, Map<String, Migratio
     /** For a host that is in no cluster yet: a new one with the swarm's nodes. */
     static TwoClusters assumed(SwarmSnapshot swarm) {
         var changes = new ChangeSetBuilder(Instant.EPOCH, "PlanMigration")
-                .create(Cluster.newBuilder()
-                        .setId("assumed")
-                        .setFeatureLevel(FeatureLevel.CURRENT)
-                        .build())
+                .create(Cluster.newBuilder().setId("assumed").build())
                 .create(Network.newBuilder()
                         .setId("ingress")
                         .setSpec(NetworkSpec.newBuilder().setIngress(true))
                         .build());
         for (var node : swarm.getNodesList()) {
             var own = node.toBuilder().clearMeta().setRole(node.getSpec().getRole());
-            own.getDescriptionBuilder().setFeatureLevel(FeatureLevel.CURRENT);
             changes.create(own.build());
         }
         return of(ClusterReducer.apply(ClusterState.EMPTY, changes.build()).state(), swarm);

@@ -13,7 +13,6 @@ import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.NodeState;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveNetworkResponse;
 import dev.muster.api.ServiceSpec;
@@ -103,7 +102,6 @@ public final class Networks {
                 .ifPresent(conflict -> {
                     throw ControlFailure.precondition(conflict);
                 });
-        requireAgentLevel(state, name, NetworkFeatures.agentLevel(spec));
         if (spec.getIngress()) {
             // Each host has an address in this network, and would route traffic for the other hosts into it.
             for (var config : spec.getIpam().getConfigsList()) {
@@ -114,16 +112,6 @@ public final class Networks {
             }
         }
         return Network.newBuilder().setId(id).setSpec(spec).build();
-    }
-
-    private static void requireAgentLevel(ClusterState state, String network, int level) {
-        for (var node : state.nodes().values()) {
-            if (node.getStatus().getState() == NodeState.NODE_READY
-                    && node.getDescription().getFeatureLevel() < level) {
-                throw ControlFailure.precondition("network " + network + " needs a newer Muster on node "
-                        + node.getDescription().getHostname() + ": upgrade the nodes first");
-            }
-        }
     }
 
     /** Warnings about behaviour that the user may not expect. */

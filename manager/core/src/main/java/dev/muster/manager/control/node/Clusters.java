@@ -3,7 +3,6 @@ package dev.muster.manager.control.node;
 import dev.muster.api.Actor;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetUnlockKeyRequest;
@@ -162,9 +161,6 @@ public final class Clusters {
                 .map(name -> before.contains(name) ? name : receiver(state, name))
                 .distinct()
                 .toList();
-        if (after.size() > 1) {
-            ControlFailure.requireLevel(state, FeatureLevel.V0_3_0, "more than one receiver of notifications");
-        }
         if (after.isEmpty()) {
             cluster.getSpecBuilder().clearNotifySecret();
         } else {
@@ -176,12 +172,7 @@ public final class Clusters {
     }
 
     private static String receiver(ClusterState state, String name) {
-        return urlSecret(
-                state,
-                name,
-                "--notify",
-                FeatureLevel.V0_1_0,
-                secret -> Receivers.problem(secret, state.featureLevel()));
+        return urlSecret(state, name, "--notify", Receivers::problem);
     }
 
     private static void setHeartbeat(ClusterState state, Cluster.Builder cluster, String stored) {
@@ -190,8 +181,7 @@ public final class Clusters {
         if (name.isEmpty()) {
             spec.clearNotifyHeartbeatSecret();
         } else {
-            spec.setNotifyHeartbeatSecret(
-                    urlSecret(state, name, "--notify-heartbeat", FeatureLevel.V0_3_0, Webhooks::problem));
+            spec.setNotifyHeartbeatSecret(urlSecret(state, name, "--notify-heartbeat", Webhooks::problem));
         }
         if (!name.equalsIgnoreCase(stored)) {
             cluster.clearHeartbeatFailure();
@@ -200,8 +190,7 @@ public final class Clusters {
 
     /** An unknown name is not quoted, because it may be the URL itself. */
     private static String urlSecret(
-            ClusterState state, String name, String flag, int level, Function<Secret, Optional<String>> check) {
-        ControlFailure.requireLevel(state, level, flag);
+            ClusterState state, String name, String flag, Function<Secret, Optional<String>> check) {
         var found = state.secretNamed(name);
         if (found.isEmpty() || Names.isEarlierVersion(name)) {
             throw ControlFailure.invalid(flag + ": secret not found: specify a secret that contains the URL");

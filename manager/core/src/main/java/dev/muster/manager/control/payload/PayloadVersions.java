@@ -105,7 +105,7 @@ public final class PayloadVersions {
             var flag = ClusterSettings.urlFlag(state.cluster(), secret);
             var problem = switch (flag) {
                 case "" -> Optional.<String>empty();
-                case "--notify" -> Receivers.problem(secret, state.featureLevel());
+                case "--notify" -> Receivers.problem(secret);
                 default -> Webhooks.problem(secret);
             };
             if (problem.isPresent()) {

@@ -134,11 +134,6 @@ public record RegistryTrust(Transactions transactions) {
                     "These services have a tag without a digest, so their new tasks run it unchecked until you deploy the image again: "
                             + some(unpinned));
         }
-        var older = TrustedImages.olderNodes(state);
-        if (!older.isEmpty() && !TrustedImages.rules(state).isEmpty()) {
-            warnings.add(
-                    "These nodes do not check their stand-alone containers until you upgrade them: " + some(older));
-        }
         return warnings;
     }
 

@@ -36,7 +36,6 @@ public final class ControlFailure extends RpcFailure {
         }
     }
 
-    /** Refuses the request if the cluster's feature level is lower than the one that the feature requires. */
     public static void requireLevel(ClusterState state, int level, String feature) {
         if (state.featureLevel() < level) {
             throw precondition(FeatureLevel.required(feature, level));

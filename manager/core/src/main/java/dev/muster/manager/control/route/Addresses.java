@@ -5,7 +5,6 @@ import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.CreateAddressRequest;
 import dev.muster.api.CreateAddressResponse;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.Ids;
 import dev.muster.api.ListAddressesRequest;
@@ -70,7 +69,6 @@ public record Addresses(Transactions transactions, AddressChecks checks, Instant
     }
 
     private static void requireNew(ClusterState state, AddressSpec spec) {
-        ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, "a floating address");
         var all = AddressCandidates.addresses(state).stream()
                 .map(FloatingAddress::getSpec)
                 .toList();

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.route;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.Route;
 import dev.muster.api.Secret;
@@ -102,10 +101,6 @@ public final class RouteAdmission {
     }
 
     private void requireBesideStored(Route route, boolean isNew) {
-        if (route.getTaskTls()) {
-            ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, "a route with TLS to its tasks");
-        }
-        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "a route");
         var others = state.routes().ofHost(route.getHost()).stream()
                 .filter(this::stays)
                 .toList();

@@ -1,6 +1,5 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -16,9 +15,7 @@ public final class AutoscaledCount {
 
     /** The requested spec with the number that is to be stored. */
     public static ServiceSpec kept(ClusterState state, ServiceSpec requested) {
-        return state.featureLevel() < FeatureLevel.V0_1_0
-                ? requested
-                : AutoscaleSpec.keepingCount(requested, stored(state, requested).orElse(requested));
+        return AutoscaleSpec.keepingCount(requested, stored(state, requested).orElse(requested));
     }
 
     /** Empty if the request names no number, or gets it. For a new service, clients send 1 by default. */

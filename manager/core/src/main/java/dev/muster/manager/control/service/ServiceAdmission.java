@@ -1,20 +1,13 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
-import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
-import dev.muster.api.label.ScheduleOptions;
-import dev.muster.api.label.UnhealthyLabel;
-import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.network.PredefinedNetwork;
-import dev.muster.api.service.TaskStates;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.index.Selections;
@@ -23,7 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Checks a service's spec against the other services. Settings that the service already has are not refused: a service
@@ -93,19 +85,6 @@ public record ServiceAdmission(
                 throw ControlFailure.invalid(problem);
             }
         }
-        Labels.ofServices()
-                .filter(label -> label.isIn(spec) && !label.isIn(before))
-                .forEach(label -> ControlFailure.requireLevel(state, label.level(), "label " + label.key()));
-        if (UnhealthyLabel.keeps(spec) && !UnhealthyLabel.keeps(before)) {
-            stored.ifPresent(this::requireNodesThatKeep);
-        }
-        if (DeviceRequests.anyIn(spec.getTask()) && !DeviceRequests.anyIn(before.getTask())) {
-            ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, DeviceRequests.FEATURE);
-        }
-        if (state.featureLevel() < FeatureLevel.V0_2_0 && hasNewSchedule(spec) && !hasNewSchedule(before)) {
-            throw ControlFailure.precondition("this schedule syntax requires feature level " + FeatureLevel.V0_2_0
-                    + ": upgrade all managers first, or write it with plain numbers and spaces");
-        }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), publishing);
@@ -121,33 +100,12 @@ public record ServiceAdmission(
         TaskLimit.require(state, services, slots, spec, stored);
     }
 
-    /** An older node would still stop the tasks that it has. New tasks avoid such nodes. */
-    private void requireNodesThatKeep(Service service) {
-        state.tasksByService(service.getId()).stream()
-                .filter(TaskStates::active)
-                .flatMap(task -> state.node(task.getNodeId()).stream())
-                .filter(node -> node.getDescription().getFeatureLevel() < UnhealthyLabel.LABEL.level())
-                .findFirst()
-                .ifPresent(node -> {
-                    throw ControlFailure.precondition(
-                            "label " + UnhealthyLabel.LABEL.key() + " needs a newer Muster on node "
-                                    + node.getDescription().getHostname()
-                                    + ", which has a task of the service: upgrade it first");
-                });
-    }
-
     private static Set<String> problems(ServiceSpec spec) {
         var problems = new LinkedHashSet<>(ServiceSpecCheck.problemsOfNames(spec));
         problems.addAll(VolumePolicies.problems(spec));
         Labels.problems(spec).forEach(problems::add);
         ScheduledJobs.LABEL.problem(spec).ifPresent(problems::add);
         return problems;
-    }
-
-    private static boolean hasNewSchedule(ServiceSpec spec) {
-        var backups = spec.getTask().getContainer().getMountsList().stream()
-                .map(mount -> mount.getVolume().getLabelsOrDefault(VolumeLabels.BACKUP.key(), ""));
-        return Stream.concat(ScheduleOptions.TIMES.of(spec).stream(), backups).anyMatch(Schedule::isNewForm);
     }
 
     private static boolean hasUnreachableRoute(ServiceSpec spec) {

@@ -6,7 +6,6 @@ import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
 import dev.muster.api.DecryptFileRequest;
 import dev.muster.api.DecryptFileResponse;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetStackKeyRequest;
 import dev.muster.api.GetStackKeyResponse;
 import dev.muster.api.Names;
@@ -87,7 +86,6 @@ public record StackKeys(Transactions transactions, Sops sops, SopsChecks checks,
     }
 
     private ChangeSetBuilder addSeed(ClusterState state, ChangeSetBuilder changes) {
-        ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, "a key for encrypted files");
         if (seeds(state).size() >= MAX_SEEDS) {
             throw ControlFailure.exhausted(
                     "a stack has at most " + MAX_SEEDS + " keys: first run `muster stack key --retire`");

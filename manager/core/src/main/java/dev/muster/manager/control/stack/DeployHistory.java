@@ -4,7 +4,6 @@ import dev.muster.api.DeployRecord;
 import dev.muster.api.DeployRecord.Result;
 import dev.muster.api.DeployedPayload;
 import dev.muster.api.DeployedService;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -43,9 +42,6 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
      * @param deploy with its spec, and what else only the caller knows
      */
     void add(DeployRecord.Builder deploy, StackPlan.Decided plan) {
-        if (state.featureLevel() < FeatureLevel.V0_2_0) {
-            return;
-        }
         var earlier = new ArrayList<>(StackDeploys.of(state, stack));
         if (earlier.isEmpty()) {
             found().ifPresent(earlier::add);

@@ -2,7 +2,6 @@ package dev.muster.manager.control.stack;
 
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Names;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Stack;
@@ -35,13 +34,10 @@ final class StackRecords {
         if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
             sources.setVariables(request.getVariables());
         }
-        if (request.hasInputs()
-                && state.featureLevel() >= FeatureLevel.V0_1_0
-                && StackTexts.fits(request.getInputs())) {
+        if (request.hasInputs() && StackTexts.fits(request.getInputs())) {
             sources.setInputs(request.getInputs());
         }
-        if (state.featureLevel() >= FeatureLevel.DEV_BUILD_2
-                && (request.getFilesCount() > 0 || state.stacks().containsKey(name))) {
+        if (request.getFilesCount() > 0 || state.stacks().containsKey(name)) {
             restore(state, changes, name, sources.build());
         }
         return sources.build();

@@ -2,7 +2,6 @@ package dev.muster.manager.control.stack;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Config;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.NamedFile;
 import dev.muster.api.Secret;
 import dev.muster.api.Stack;
@@ -32,11 +31,6 @@ public final class StoredStack {
     /** Whether the stored files are the stack's only ones, because no user's directory or repository has them. */
     public boolean hasOriginals() {
         return OriginalFiles.areStored(state, name);
-    }
-
-    /** Whether the next deploy's variables and env files will be kept. */
-    public boolean keepsInputs() {
-        return state.featureLevel() >= FeatureLevel.V0_1_0;
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.monitoring.health.HealthCache;
 import dev.muster.manager.monitoring.health.HostHealth;
 import dev.muster.manager.monitoring.health.PastFailover;
+import dev.muster.manager.monitoring.health.UpgradeHealth;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -45,6 +46,7 @@ public record Status(Transactions transactions, HealthCache health) {
                 .setServices(now.serviceCount())
                 .setFeatureLevel(now.state().featureLevel())
                 .addAllNotes(HostHealth.notes(now.state()))
+                .addAllNotes(UpgradeHealth.notes(now.state()))
                 .addAllAddresses(AddressStatuses.all(now.state()))
                 .addAllFailovers(FailoverHealth.statuses(now.state(), now.now()))
                 .addAllInProgress(Migrations.all(now.state()).stream()

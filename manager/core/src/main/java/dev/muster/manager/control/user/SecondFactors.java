@@ -2,7 +2,6 @@ package dev.muster.manager.control.user;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.ListedSession;
 import dev.muster.api.RequireSecondFactorRequest;
@@ -82,17 +81,12 @@ public final class SecondFactors {
 
     public Offer offer(String name) {
         var state = transactions.afterwards();
-        requireLevel(state);
         // Apps replace an entry that has the same label, so the label names the cluster.
         String id = Lookup.cluster(state).getId();
         String label = URLEncoder.encode(name, StandardCharsets.UTF_8) + "%20("
                 + id.substring(0, Math.min(id.length(), CLUSTER_ID_LENGTH)) + ")";
         String key = FactorCodes.newKey(random);
         return new Offer(key, "otpauth://totp/Muster:" + label + "?secret=" + key + "&issuer=Muster");
-    }
-
-    private static void requireLevel(ClusterState state) {
-        ControlFailure.requireLevel(state, FeatureLevel.V0_3_0, "a second factor");
     }
 
     /** Signs in a user whose password was right. */
@@ -122,7 +116,7 @@ public final class SecondFactors {
             }
             if (!proof.newKey().isEmpty()) {
                 var codes = FactorCodes.newRecoveryCodes(random);
-                var next = Users.signedOut(user).setSecondFactor(created(state, proof, codes));
+                var next = Users.signedOut(user).setSecondFactor(created(proof, codes));
                 changes.audit(entry("Login", user, "set up a second factor"));
                 return Checked.passed(new SignIn.SetUp(store.apply(next.build()), codes));
             }
@@ -139,7 +133,7 @@ public final class SecondFactors {
     public List<String> setUp(User checked, Proof proof, long keptBeganMs) {
         var codes = FactorCodes.newRecoveryCodes(random);
         return commit("SetUpSecondFactor", (state, changes) -> {
-            var factor = created(state, proof, codes);
+            var factor = created(proof, codes);
             return withCode(Users.unchanged(state, checked), proof.code(), changes, user -> {
                 changes.update(Users.signedOutExcept(user, keptBeganMs)
                         .setSecondFactor(factor)
@@ -183,9 +177,6 @@ public final class SecondFactors {
     public RequireSecondFactorResponse require(RequireSecondFactorRequest request) {
         boolean required = request.getRequired();
         return transactions.commit("RequireSecondFactor", (state, changes) -> {
-            if (required) {
-                requireLevel(state);
-            }
             var missing = state.users().values().stream()
                     .filter(user -> required && MetricsTokens.isPerson(user) && !user.hasSecondFactor())
                     .toList();
@@ -203,8 +194,7 @@ public final class SecondFactors {
         });
     }
 
-    private SecondFactor created(ClusterState state, Proof proof, List<String> recoveryCodes) {
-        requireLevel(state);
+    private SecondFactor created(Proof proof, List<String> recoveryCodes) {
         return FactorCodes.create(proof.newKey(), proof.newCode(), recoveryCodes, clock.instant())
                 .orElseThrow(() -> ControlFailure.invalid("This is not the code of the new key. If your app shows it,"
                         + " check the clocks of your device and of this manager."));

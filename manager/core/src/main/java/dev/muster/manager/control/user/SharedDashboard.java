@@ -1,9 +1,7 @@
 package dev.muster.manager.control.user;
 
-import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
@@ -51,10 +49,6 @@ public final class SharedDashboard {
 
     /** Records that the caller has signed in with a link or an identity provider. */
     public void noteLogin(ListedSession session) {
-        if (transactions.afterwards().featureLevel() < FeatureLevel.V0_1_0) {
-            transactions.note(AuditEntry.newBuilder().setAction("Login").build());
-            return;
-        }
         change(
                 "Login",
                 state -> state.toBuilder()

@@ -7,7 +7,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.CreateUserResponse;
 import dev.muster.api.DashboardState;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListUsersResponse;
@@ -338,11 +337,8 @@ public final class Users {
         return new SignIn.Known(user.orElseThrow());
     }
 
-    /** The user with one more session in the list, if the cluster has such lists. */
+    /** The user with one more session in the list. */
     static User.Builder listing(ClusterState state, User user, ListedSession session) {
-        if (state.featureLevel() < FeatureLevel.V0_1_0) {
-            return user.toBuilder();
-        }
         var ends = state.cluster().map(Cluster::getDashboard).orElse(DashboardState.getDefaultInstance());
         return user.toBuilder()
                 .clearSessions()

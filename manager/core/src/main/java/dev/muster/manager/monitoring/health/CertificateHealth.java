@@ -2,7 +2,6 @@ package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.ApiClient;
 import dev.muster.api.Durations;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -173,9 +172,7 @@ final class CertificateHealth {
                         "Its certificate expired at " + end + ".",
                         NodeRenewal.needsApproval(node, end, now)
                                 ? approval(node)
-                                : node.getDescription().getFeatureLevel() < FeatureLevel.V0_3_0
-                                        ? "Upgrade Muster on it. It then renews the certificate by itself."
-                                        : "Start its host: it renews the certificate by itself. If it does not, `muster info` there says why."));
+                                : "Start its host: it renews the certificate by itself. If it does not, `muster info` there says why."));
     }
 
     private static String approval(Node node) {

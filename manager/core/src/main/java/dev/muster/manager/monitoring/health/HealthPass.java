@@ -222,7 +222,9 @@ final class HealthPass {
     private void cluster(boolean nodesOrServicesChanged) {
         var cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         var found = new ArrayList<>(StorageHealth.ofCluster(state, cluster));
-        NodeHealth.majority(state, cluster).ifPresent(found::add);
+        UpgradeHealth.tooOld(state)
+                .or(() -> NodeHealth.majority(state, cluster))
+                .ifPresent(found::add);
         found.addAll(ReceiverHealth.of(cluster));
         ReceiverHealth.heartbeat(cluster).ifPresent(found::add);
         found.addAll(AddressHealth.all(state, now));

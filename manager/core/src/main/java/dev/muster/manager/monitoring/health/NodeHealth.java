@@ -151,6 +151,7 @@ public final class NodeHealth {
     public static String advice(Node node, Instant now) {
         return CertificateHealth.obstacle(node, now)
                 .map(CertificateHealth.Obstacle::fix)
+                .or(() -> UpgradeHealth.advice(node))
                 .orElse("Check the host, its network and musterd.");
     }
 

@@ -1,6 +1,5 @@
 package dev.muster.manager.monitoring.notify;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Secret;
 import dev.muster.api.text.SyntaxFailure;
 import dev.muster.dial.Outbound;
@@ -15,7 +14,7 @@ public record Receivers(Webhooks webhooks) {
     }
 
     /** Why the secret is not a receiver in a cluster of this feature level. It quotes none of its content. */
-    public static Optional<String> problem(Secret secret, int level) {
+    public static Optional<String> problem(Secret secret) {
         try {
             if (account(secret).isEmpty()) {
                 return Webhooks.problem(secret).map(problem -> problem + ", or an smtps:// or smtp:// URL");
@@ -23,9 +22,7 @@ public record Receivers(Webhooks webhooks) {
         } catch (SyntaxFailure failure) {
             return Optional.of(String.valueOf(failure.getMessage()));
         }
-        return level < FeatureLevel.V0_3_0
-                ? Optional.of(FeatureLevel.required("email", FeatureLevel.V0_3_0))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** Returns why the receiver has not taken the text. */

@@ -22,6 +22,7 @@ import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.proposal.Proposer;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -171,6 +172,9 @@ final class Dispatcher implements AutoCloseable {
     AgentSession register(
             String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> messageStream) {
         NodeClaims.requireSizeLimit(nodeId, request.getDescription());
+        UpgradeGate.refusal(states.current(), request.getDescription()).ifPresent(why -> {
+            throw DispatcherStatus.tooOld(why);
+        });
         // Before the limit, which a clone must not use up.
         var host = hosts.admit(requireNode(nodeId), address, request);
         if (!registrations.admit(nodeId)) {

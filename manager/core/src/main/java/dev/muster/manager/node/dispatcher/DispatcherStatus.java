@@ -57,6 +57,11 @@ final class DispatcherStatus {
                 .asRuntimeException();
     }
 
+    /** PERMISSION_DENIED: the agent keeps its tasks, shows the reason, and tries again later. */
+    static StatusRuntimeException tooOld(String why) {
+        return Status.PERMISSION_DENIED.withDescription(why).asRuntimeException();
+    }
+
     /** RESOURCE_EXHAUSTED: try again later. */
     static StatusRuntimeException tooOften(String nodeId, String action) {
         return Status.RESOURCE_EXHAUSTED

@@ -3,7 +3,6 @@ package dev.muster.manager.node.dispatcher;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
@@ -58,7 +57,7 @@ final class ExpectedHosts {
                 .distinct()
                 .flatMap(home -> state.node(home).stream())
                 .map(home -> new ChangeSetBuilder(now, "dispatcher")
-                        .update(expected(state, home, now))
+                        .update(expected(home, now))
                         .build())
                 .toList();
         LOG.log(
@@ -71,10 +70,7 @@ final class ExpectedHosts {
     }
 
     /** The node, with the time that its host has from now on. */
-    static Node expected(ClusterState state, Node node, Instant now) {
-        if (state.featureLevel() < FeatureLevel.V0_3_0) {
-            return node;
-        }
+    static Node expected(Node node, Instant now) {
         return node.toBuilder()
                 .setStatus(node.getStatus().toBuilder().setExpectedUntil(Timestamps.of(now.plus(WAIT))))
                 .build();

@@ -148,7 +148,7 @@ final class NodeReports {
     }
 
     private Node expected(Node node) {
-        return ExpectedHosts.expected(states.current(), node, clock.instant());
+        return ExpectedHosts.expected(node, clock.instant());
     }
 
     /**

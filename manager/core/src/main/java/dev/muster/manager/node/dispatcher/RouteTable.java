@@ -3,7 +3,6 @@ package dev.muster.manager.node.dispatcher;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.ProxySettings;
@@ -100,7 +99,7 @@ final class RouteTable {
     }
 
     private RouteTable with(ClusterState state, Set<String> hosts) {
-        if (state.routes().isEmpty() || state.featureLevel() < FeatureLevel.V0_1_0) {
+        if (state.routes().isEmpty()) {
             return EMPTY;
         }
         var wanted = RouteNodes.constraints(state);

@@ -1,7 +1,6 @@
 package dev.muster.manager.orchestrator.autoscale;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Scaling;
 import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
@@ -52,7 +51,7 @@ public final class Autoscaler {
                 .filter(service -> AutoscaleSpec.LABEL.isIn(service.getSpec()))
                 .filter(service -> !service.getPendingDelete() && !service.hasStopped())
                 .toList();
-        if (services.isEmpty() || state.featureLevel() < FeatureLevel.V0_1_0) {
+        if (services.isEmpty()) {
             samples.clear();
             return List.of();
         }

@@ -10,7 +10,6 @@ import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
-import dev.muster.manager.state.TouchedPart;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -34,11 +33,9 @@ public final class FenceReconciler implements ControlLoop {
 
     private static Stream<Task> candidates(ClusterState state, Touched touched) {
         // A service's new labels may let it start empty.
-        boolean all = touched.touches(TouchedPart.FEATURE_LEVEL)
-                || touched.ids(Kind.KIND_SERVICE).stream()
-                        .flatMap(id -> state.service(id).stream())
-                        .anyMatch(service ->
-                                HomeVolumes.hasLocal(service.getSpec().getTask()));
+        boolean all = touched.ids(Kind.KIND_SERVICE).stream()
+                .flatMap(id -> state.service(id).stream())
+                .anyMatch(service -> HomeVolumes.hasLocal(service.getSpec().getTask()));
         var withMounts = (all ? state.nodes().keySet() : touched.nodes())
                 .stream()
                         .filter(id -> NodeEligibility.isDown(state.node(id)))

@@ -156,7 +156,7 @@ final class MovePass {
 
     /** The start loop stops the task when its successor is prepared. This method only ends a wait that is in vain. */
     private void prepareFirst(Service service, Task task, List<Task> others, Explained reason) {
-        if (others.isEmpty() && task.getSuccessor().isEmpty() && StopFirst.canWait(state, task)) {
+        if (others.isEmpty() && task.getSuccessor().isEmpty()) {
             var successor = replacements.after(service, task, now).build();
             propose(change().create(successor)
                     .update(StopFirst.waitingFor(explained(task, reason), successor.getId(), now)));

@@ -1,10 +1,8 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.network.PortAddresses;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -17,18 +15,6 @@ import java.time.Instant;
 public final class StopFirst {
 
     private StopFirst() {}
-
-    /**
-     * Whether the task can stay until its successor is prepared. If not, it has to stop immediately: older managers would
-     * start the successor beside it, and older agents cannot share host ports.
-     */
-    public static boolean canWait(ClusterState state, Task old) {
-        return state.featureLevel() >= FeatureLevel.V0_1_0
-                && (state.revision(old).getEndpoint().getPortsList().stream().noneMatch(PortAddresses::isOnHost)
-                        || state.node(old.getNodeId())
-                                .map(node -> node.getDescription().getFeatureLevel() >= FeatureLevel.V0_1_0)
-                                .orElse(true));
-    }
 
     /** The old task, marked to stop when this successor, or one that replaces it, is prepared. */
     public static Task waitingFor(Task old, String successorId, Instant now) {

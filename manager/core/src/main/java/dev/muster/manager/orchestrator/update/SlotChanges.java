@@ -161,7 +161,7 @@ final class SlotChanges {
 
     private void stopFirst(SlotTasks slot, TaskUpdate.Builder mark) {
         var task = newTask(slot, mark);
-        var kept = serving(slot).filter(old -> StopFirst.canWait(state, old));
+        var kept = serving(slot);
         kept.ifPresent(old -> of(slot.slot()).update(StopFirst.waitingFor(old, task.getId(), now)));
         stopAllBut(slot, kept);
         kept.or(slot::furthest).ifPresent(leaving -> NewTasks.after(task, leaving, now));

@@ -1,7 +1,6 @@
 package dev.muster.manager.route.certificates;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
@@ -57,9 +56,6 @@ final class CertificatePlan {
 
     /** @param nextPoll the time for the next request that no authority counts: the own check, or that for advice */
     static Optional<Step> next(ClusterState state, OrderSettings settings, String id, Instant nextPoll, Instant now) {
-        if (state.featureLevel() < FeatureLevel.V0_1_0) {
-            return Optional.empty();
-        }
         var stored = Optional.ofNullable(state.certificates().get(id));
         if (!wanted(state, HostCertificates.host(id)).equals(Optional.of(id))) {
             return stored.map(certificate -> unused(certificate, now));

@@ -85,7 +85,7 @@ public final class CertificateRenewer implements LeaderJob {
     @Override
     public Collection<Work> plan(ClusterState state, Instant now, Runs runs) {
         var next = OrderSettings.of(state);
-        if (!next.equals(settings) || seen.featureLevel() != state.featureLevel()) {
+        if (!next.equals(settings)) {
             settings = next;
             clients.clear();
             paces.clear();

@@ -18,6 +18,7 @@ import dev.muster.manager.security.trust.Signers;
 import dev.muster.manager.security.trust.TrustFailure;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.query.NodeRenewal;
 import dev.muster.manager.state.write.Writer;
 import dev.muster.pki.CertificateRequests;
@@ -72,7 +73,7 @@ public final class NodeAdmission {
             requireNotRemoved(cluster, nodeId);
             var role = renews
                     ? renewed(state, nodeId, changes)
-                    : admitted(state, nodeId, role(cluster, request.getToken()), request.getAvailability(), changes);
+                    : admitted(state, nodeId, joiningRole(state, request), request.getAvailability(), changes);
             return new PeerIdentity(nodeId, role, cluster.getId());
         });
         // Read after the node is stored: a root rotation ends only when every node that it sees has a new certificate.
@@ -154,6 +155,14 @@ public final class NodeAdmission {
             throw tokenNeeded();
         }
         return peer.nodeId();
+    }
+
+    private static NodeRole joiningRole(ClusterState state, IssueCertificateRequest request) {
+        var role = role(cluster(state), request.getToken());
+        UpgradeGate.refusal(state, request).ifPresent(why -> {
+            throw Status.PERMISSION_DENIED.withDescription(why).asRuntimeException();
+        });
+        return role;
     }
 
     private static NodeRole role(Cluster cluster, String text) {

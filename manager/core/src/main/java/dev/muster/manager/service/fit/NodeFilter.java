@@ -1,17 +1,11 @@
 package dev.muster.manager.service.fit;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
-import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
-import dev.muster.api.label.FailoverLabel;
-import dev.muster.api.label.UnhealthyLabel;
-import dev.muster.api.network.NetworkFeatures;
-import dev.muster.api.network.PortAddresses;
 import dev.muster.api.node.NodeProblems;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HostAccess;
@@ -20,7 +14,6 @@ import dev.muster.manager.service.placement.Platforms;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.SharedImages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -104,34 +97,6 @@ public record NodeFilter(
         }
         if (group.revision().getTask().getContainer().getDeviceRequestsCount() > 0) {
             filters.add(sharedDevices(group.revision().getTask()));
-        }
-        if (group.runsHooks()) {
-            filters.add(version(FeatureLevel.V0_1_0, "a hook"));
-        }
-        if (!SharedImages.usedBy(state, group.revision().getTask().getContainer())
-                .isEmpty()) {
-            filters.add(version(FeatureLevel.V0_1_0, "a shared image"));
-        }
-        if (state.service(group.serviceId())
-                .filter(service -> UnhealthyLabel.keeps(service.getSpec()))
-                .isPresent()) {
-            filters.add(version(UnhealthyLabel.LABEL.level(), "the label " + UnhealthyLabel.LABEL.key()));
-        }
-        if (FailoverLabel.guards(group.revision())) {
-            filters.add(version(FailoverLabel.LABEL.level(), "the label " + FailoverLabel.LABEL.key()));
-        }
-        if (PortAddresses.anyIn(group.ports())) {
-            // An older node would open a port in host mode on all of its addresses.
-            filters.add(version(FeatureLevel.DEV_BUILD_2_AGENT, "a port on one address"));
-        }
-        for (var attached : group.networks()) {
-            // An older node has no key for an encrypted network, and knows only the first IPv4 subnet.
-            state.network(attached.getNetworkId())
-                    .map(Network::getSpec)
-                    .filter(spec -> NetworkFeatures.agentLevel(spec) > 0)
-                    .ifPresent(spec -> filters.add(version(
-                            NetworkFeatures.agentLevel(spec),
-                            "network " + spec.getAnnotations().getName())));
         }
         if (group.hasHostPorts()) {
             filters.add(hostPorts(group));
@@ -264,7 +229,6 @@ public record NodeFilter(
                 (leftOut, _) -> FilterDetails.reservedPlaces(state, group, leftOut));
     }
 
-    /** A node of an older release describes no devices. */
     private static NodeFilter sharedDevices(TaskSpec task) {
         return new NodeFilter(
                 Code.NODES_UNSUITABLE,
@@ -274,16 +238,6 @@ public record NodeFilter(
                 "missing device on 1 node",
                 "missing device on %d nodes",
                 (leftOut, _) -> FilterDetails.sharedDevices(task, leftOut));
-    }
-
-    private static NodeFilter version(int featureLevel, String feature) {
-        return new NodeFilter(
-                Code.NODES_UNSUITABLE,
-                (candidate, _) -> candidate.node().getDescription().getFeatureLevel() >= featureLevel,
-                true,
-                "version too old on 1 node",
-                "version too old on %d nodes",
-                (_, _) -> feature + " needs a newer Muster: upgrade the nodes");
     }
 
     private static NodeFilter hostPorts(TaskGroup group) {

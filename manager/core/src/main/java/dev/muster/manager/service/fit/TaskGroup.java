@@ -45,11 +45,6 @@ public record TaskGroup(ServiceRevision revision, List<Task> tasks) {
         return revision.getEndpoint().getPortsList();
     }
 
-    boolean runsHooks() {
-        return Hooks.anyPerTask(revision.getTask().getContainer().getHooks())
-                || (!tasks.isEmpty() && Hooks.isPreStart(tasks.getFirst()));
-    }
-
     /** The group of one pre_start task. The first one goes where a replica fits, since it may fill that one's volumes. */
     public static TaskGroup ofHook(ClusterState state, Task task) {
         var step = Hooks.runBy(task, state.revision(task)).toBuilder();

@@ -1,6 +1,5 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Timestamps;
@@ -21,12 +20,10 @@ import java.util.TreeSet;
 public record HostAnswers(List<String> answered, List<String> unanswered, boolean pending) {
     private static final HostAnswers UNKNOWN = new HostAnswers(List.of(), List.of(), false);
 
-    /** Nothing is known without an ingress network, or from managers and agents of earlier versions. */
+    /** Nothing is known without an ingress network. */
     public static HostAnswers of(ClusterState state, String nodeId) {
         var ingress = state.selections().ingress();
-        if (ingress.isEmpty()
-                || state.featureLevel() < FeatureLevel.V0_3_0
-                || !NodeEligibility.isDown(state.node(nodeId))) {
+        if (ingress.isEmpty() || !NodeEligibility.isDown(state.node(nodeId))) {
             return UNKNOWN;
         }
         var answered = new TreeSet<String>();

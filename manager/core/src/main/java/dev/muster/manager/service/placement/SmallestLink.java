@@ -1,8 +1,6 @@
 package dev.muster.manager.service.placement;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.NetworkSpec;
-import dev.muster.api.NodeState;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.network.NetworkMtu;
 import dev.muster.manager.state.ClusterState;
@@ -12,22 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The node whose link to the other hosts has the smallest MTU. A node that is down counts, because it may return. Pure. */
 public record SmallestLink(String nodeId, int mtu) {
-    /**
-     * Empty if no node has reported its link, or while a node runs an earlier version: it would ignore a network's
-     * MTU, and lose the packets of those that follow it.
-     */
+    /** Empty if no node has reported its link. */
     public static Optional<SmallestLink> of(ClusterState state) {
-        if (state.featureLevel() < FeatureLevel.V0_2_0) {
-            return Optional.empty();
-        }
         @Nullable SmallestLink smallest = null;
         for (var node : state.nodes().values()) {
             int mtu = node.getDescription().getNetwork().getLinkMtu();
-            if (node.hasDescription()
-                    && node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0
-                    && node.getStatus().getState() != NodeState.NODE_DOWN) {
-                return Optional.empty();
-            }
             if (mtu > 0 && (smallest == null || mtu < smallest.mtu)) {
                 smallest = new SmallestLink(node.getId(), mtu);
             }

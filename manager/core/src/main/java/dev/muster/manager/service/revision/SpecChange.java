@@ -1,7 +1,6 @@
 package dev.muster.manager.service.revision;
 
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
 import dev.muster.api.Service;
@@ -44,12 +43,12 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
         return created(Service.newBuilder().setId(id), spec, now);
     }
 
-    /** A new service with what the cluster's feature level and past give it for its whole life. */
+    /** A new service with what the cluster's past gives it for its whole life. */
     public static SpecChange created(ClusterState state, String id, ServiceSpec spec, Instant now) {
         return created(
                 Service.newBuilder()
                         .setId(id)
-                        .setImageVolumesInside(state.featureLevel() >= FeatureLevel.V0_2_0)
+                        .setImageVolumesInside(true)
                         .setFromSwarm(Migrations.hasReplacedDocker(state)),
                 spec,
                 now);

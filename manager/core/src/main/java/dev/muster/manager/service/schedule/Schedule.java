@@ -108,14 +108,6 @@ public final class Schedule {
                 + " @weekly, @monthly or @yearly";
     }
 
-    /** Whether it is a schedule that managers of earlier versions cannot read. */
-    public static boolean isNewForm(String text) {
-        var fields = withoutWord(text);
-        return text.length() <= MAX_LENGTH
-                && read(fields).isEmpty()
-                && read(rewrite(fields)).isPresent();
-    }
-
     /** The first time after this one, with the fields read in UTC. */
     public Instant next(Instant time) {
         return after(time).orElseThrow();

@@ -1,21 +1,19 @@
 package dev.muster.manager.state.proposal;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.FeatureLevel;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.StateBounds;
+import dev.muster.manager.state.UpgradeGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Keeps out of the log the changes that not every manager could apply: those that the cluster's feature level does not
- * cover, and those that would make the state too large. The manager that receives the request refuses it immediately,
- * because the leader may run an older version.
+ * Keeps out of the log the changes that not every manager could apply: those that the {@link UpgradeGate} holds back, and
+ * those that would make the state too large.
  */
 public final class ProposalGate implements Proposer {
     private final Proposer behind;
@@ -42,11 +40,14 @@ public final class ProposalGate implements Proposer {
 
     /** Says why a change set must not enter the log; empty if it may. */
     public static Function<ChangeSet, Optional<ProposalResult>> of(ClusterState state) {
-        boolean newest = state.featureLevel() >= FeatureLevel.CURRENT;
         long room = StateBounds.room(state);
-        return changeSet -> newest && StateBounds.maxGrowth(changeSet) <= room
+        return changeSet -> UpgradeGate.isUpgrade(changeSet)
                 ? Optional.empty()
-                : FeatureLevels.refusal(state, changeSet).or(() -> StateBounds.refusal(state, changeSet));
+                : UpgradeGate.refusal(state, changeSet)
+                        .<ProposalResult>map(ProposalResult.Refused::new)
+                        .or(() -> StateBounds.maxGrowth(changeSet) <= room
+                                ? Optional.empty()
+                                : StateBounds.refusal(state, changeSet));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.muster.manager.state.query;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Hook;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SharedImage;
@@ -10,7 +9,6 @@ import dev.muster.api.VerifiedSignature;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.image.TrustRules;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.NodeName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,14 +70,5 @@ public final class TrustedImages {
                 .filter(signature -> signature.getRepository().equals(TrustRules.repository(name))
                         && TrustRules.hasKey(rule, signature.getKeyId()))
                 .findFirst();
-    }
-
-    /** The names of the nodes that are too old to check their stand-alone containers. */
-    public static List<String> olderNodes(ClusterState state) {
-        return state.nodes().values().stream()
-                .filter(node -> node.hasDescription() && node.getDescription().getFeatureLevel() < FeatureLevel.V0_1_0)
-                .map(node -> NodeName.of(state, node.getId()))
-                .sorted()
-                .toList();
     }
 }

@@ -9,7 +9,6 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.DeployRecord;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.Kind;
 import dev.muster.api.Migration;
@@ -75,7 +74,7 @@ final class AuditEntries {
             }
         }
         return categorized(
-                entry.setDetail(AuditText.shortened(String.join("; ", details))).build(), state);
+                entry.setDetail(AuditText.shortened(String.join("; ", details))).build());
     }
 
     private static boolean changesOnlyLosses(Change change, ClusterState state) {
@@ -91,8 +90,8 @@ final class AuditEntries {
     }
 
     /** Every viewer can sign in and out and change a password, so these entries must not displace others. */
-    static AuditEntry categorized(AuditEntry entry, ClusterState state) {
-        return SESSIONS.contains(entry.getAction()) && state.featureLevel() >= FeatureLevel.V0_1_0
+    static AuditEntry categorized(AuditEntry entry) {
+        return SESSIONS.contains(entry.getAction())
                 ? entry.toBuilder().setCategory(AuditEntry.Category.SESSION).build()
                 : entry;
     }

@@ -4,12 +4,10 @@ import com.google.protobuf.Message;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ChangeSet;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Meta;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.object.StoredObjects;
 import dev.muster.manager.state.proposal.Proposer;
@@ -161,20 +159,14 @@ public final class Writer {
      * @throws WriteFailure if the entry was not accepted
      */
     public void note(AuditEntry entry) {
-        var state = states.current();
         var actor = CurrentActor.current();
-        var categorized = AuditEntries.categorized(entry, state).toBuilder();
+        var categorized = AuditEntries.categorized(entry).toBuilder();
         actor.ifPresent(categorized::setActor);
-        boolean kept = entry.getCategory() == AuditEntry.Category.ACTION
-                ? FeatureLevels.keepsAudit(state)
-                : state.featureLevel() >= FeatureLevel.V0_1_0;
-        if (kept) {
-            var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
-                    .audit(categorized.build())
-                    .build());
-            if (!outcome.accepted()) {
-                throw new WriteFailure(outcome);
-            }
+        var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
+                .audit(categorized.build())
+                .build());
+        if (!outcome.accepted()) {
+            throw new WriteFailure(outcome);
         }
         AuditLog.write(categorized.build());
     }

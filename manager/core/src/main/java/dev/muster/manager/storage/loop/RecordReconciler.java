@@ -17,7 +17,6 @@ import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
-import dev.muster.manager.state.TouchedPart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +41,7 @@ final class RecordReconciler implements ControlLoop {
         if (state.featureLevel() < FeatureLevel.V0_1_0) {
             return Decision.NOTHING;
         }
-        boolean all = touched.everything() || touched.touches(TouchedPart.FEATURE_LEVEL);
+        boolean all = touched.everything();
         var records = new RecordChanges(state, now, name());
         var policies = new RecordPolicies(state, now, records);
         for (var volume : all ? state.volumes().values() : records(state, touched)) {

@@ -1,16 +1,12 @@
 package dev.muster.manager.control.network;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.TextFormat;
-import dev.muster.api.Change;
-import dev.muster.api.ChangeSet;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.manager.state.ClusterStateBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +37,7 @@ class Ipv6NetworksTest {
     }
 
     @Test
-    void aSubnetBelongsToOneNetworkAndNeedsTheNewestManagers() throws TextFormat.ParseException {
+    void aSubnetBelongsToOneNetwork() throws TextFormat.ParseException {
         var first = spec("ipv6: true ipam { configs { subnet: '2001:DB8::/48' gateway: '2001:db8::fe' }"
                 + " configs { subnet: '10.1.0.0/24' gateway: '10.1.0.254' } }");
         NetworkSpecCheck.check(first);
@@ -53,11 +49,5 @@ class Ipv6NetworksTest {
         second.getAnnotationsBuilder().setName("other");
         assertThatThrownBy(() -> Networks.created(state.build(), "second", second.build()))
                 .hasMessage("subnet 2001:db8:0:1::/64 overlaps with 2001:db8::/48 of network n");
-
-        var change = Change.newBuilder();
-        change.getObjectBuilder().setNetwork(network);
-        assertThat(FeatureLevels.needed(
-                        ChangeSet.newBuilder().addChanges(change).build()))
-                .isEqualTo(5);
     }
 }

@@ -12,7 +12,6 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
@@ -286,16 +285,6 @@ class RouteAdmissionTest {
         routes.put("old", "by sea", "a.example");
 
         assertThat(cluster.state().routes().hosts()).containsExactly("a.example");
-    }
-
-    @Test
-    void routesWaitForTheUpgradeOfAllManagers() {
-        refused(
-                "upgrade all managers",
-                () -> new ControlFixture(FeatureLevel.DEV_BUILD_2).service(spec("web", "a.example")));
-        refused(
-                "requires feature level 12",
-                () -> new ControlFixture(FeatureLevel.V0_1_0).service(spec("web", "a.example,protocol=https")));
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.CreateSecretRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.ProxyStatus;
@@ -31,9 +30,7 @@ public final class RouteFixture {
                 .nodes()
                 .keySet()
                 .forEach(id -> describe(
-                        id,
-                        node -> node.setFeatureLevel(FeatureLevel.V0_1_0)
-                                .setProxy(ProxyStatus.newBuilder().setRunning(true))));
+                        id, node -> node.setProxy(ProxyStatus.newBuilder().setRunning(true))));
     }
 
     public void describe(String nodeId, UnaryOperator<NodeDescription.Builder> change) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.ListRoutesRequest;
 import dev.muster.api.Listening;
@@ -72,25 +71,8 @@ class RoutesTest {
                 ControlFixture.WORKER,
                 node -> node.setProxy(ProxyStatus.newBuilder().setProblem("no HAProxy")));
         expect(false, "w1: no HAProxy");
-        routes.describe(ControlFixture.WORKER, node -> node.setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT));
-        expect(false, "w1: its version of Muster does not support routes: upgrade it");
         routes.settings(RouteSettings.newBuilder().addConstraints("node.role==manager"));
         expect(true);
-    }
-
-    @Test
-    void namesNodesThatAreTooOldForAProtocol() {
-        routes.describe(ControlFixture.MANAGER, node -> node.setFeatureLevel(FeatureLevel.V0_2_0));
-        routes.put("web", "a.example,tls=off,protocol=https");
-        runTask(1, Listening.LISTENING_OPEN, "");
-        expect(false, "w1: its version of Muster does not support TLS to tasks: upgrade it");
-
-        routes.put("web", "a.example,tls=off");
-        expect(true);
-        routes.settings(RouteSettings.newBuilder().addProxyProtocol("10.0.0.9"));
-        expect(false, "w1: its version of Muster does not support the PROXY protocol: upgrade it");
-        routes.settings(RouteSettings.newBuilder().setMaxHeaderBytes(65_536));
-        expect(false, "w1: its version of Muster does not support --route-max-header-size: upgrade it");
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.Service;
@@ -15,8 +14,6 @@ import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.state.ChangeSetBuilder;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.write.CurrentActor;
 import org.junit.jupiter.api.Test;
 
@@ -101,14 +98,5 @@ class StoppedServicesTest {
         fixture.service(spec("s_web", "nginx").setGlobalJob(GlobalJobMode.getDefaultInstance()));
         assertThatThrownBy(() -> stop("ann"))
                 .hasMessageStartingWith("service s_web is a global-job, and jobs are not stopped");
-    }
-
-    @Test
-    void olderManagersMustBeGoneFirst() {
-        fixture.service(spec("s_web", "nginx"));
-        stop("ann");
-        assertThat(FeatureLevels.needed(
-                        new ChangeSetBuilder(fixture.now, "test").update(web()).build()))
-                .isEqualTo(FeatureLevel.V0_1_0);
     }
 }

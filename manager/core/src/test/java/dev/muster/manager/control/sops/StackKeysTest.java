@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.DecryptFileRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowStackResponse;
@@ -238,16 +237,11 @@ class StackKeysTest {
     }
 
     @Test
-    void keysAreLimitedAndNeedUpgradedManagers() {
+    void keysAreLimited() {
         assertThatThrownBy(() -> retire(true)).hasMessageContaining("no old keys");
         for (int i = 0; i < 8; i++) {
             rotate();
         }
         assertThatThrownBy(this::rotate).hasMessageContaining("at most 8 keys");
-        assertThatThrownBy(() -> new ControlFixture(FeatureLevel.V0_1_0)
-                        .control
-                        .stackKeys()
-                        .rotate())
-                .hasMessageContaining("upgrade");
     }
 }

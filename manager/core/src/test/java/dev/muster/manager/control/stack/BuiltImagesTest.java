@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
@@ -22,7 +21,7 @@ class BuiltImagesTest {
     private static final String OLD = "sha256:" + "1".repeat(64);
     private static final String NEW = "sha256:" + "2".repeat(64);
 
-    private final ControlFixture fixture = new ControlFixture(FeatureLevel.V0_1_0);
+    private final ControlFixture fixture = new ControlFixture();
 
     private String deploy(String image, ApplyStackRequest.ResolveImage resolve) {
         var spec = ControlFixture.spec("s_web", image);

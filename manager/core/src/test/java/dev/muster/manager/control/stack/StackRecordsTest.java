@@ -8,7 +8,6 @@ import dev.muster.api.Annotations;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ConfigSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
@@ -75,11 +74,8 @@ class StackRecordsTest {
     }
 
     @Test
-    void variablesAreKeptWhenAllManagersSupportThemAndUpToTheirLimit() {
+    void variablesAreKeptUpToTheirLimit() {
         var inputs = StackInputs.newBuilder().putVariables("A", "1");
-        var old = new ControlFixture(FeatureLevel.DEV_BUILD_2);
-        old.control.stacks().apply(deploy().addFiles(FILE).setInputs(inputs).build());
-        assertThat(old.state().stacks().get("shop").hasInputs()).isFalse();
 
         apply("ann", deploy().addFiles(FILE).setInputs(inputs));
         assertThat(record().getInputs()).isEqualTo(inputs.build());
@@ -87,13 +83,5 @@ class StackRecordsTest {
         inputs.putVariables("B", "x".repeat(StackTexts.MAX_BYTES));
         apply("ann", deploy().addFiles(FILE).setInputs(inputs));
         assertThat(record().hasInputs()).isFalse();
-    }
-
-    @Test
-    void managersOfAnEarlierVersionNeverSeeIt() {
-        var old = new ControlFixture(FeatureLevel.DEV_BUILD_1);
-        old.control.stacks().apply(deploy().addFiles(FILE).build());
-        assertThat(old.state().configNamed("shop_a")).isPresent();
-        assertThat(old.state().stacks()).isEmpty();
     }
 }

@@ -13,7 +13,6 @@ import dev.muster.api.Availability;
 import dev.muster.api.CreateClientRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Filter;
 import dev.muster.api.Kind;
 import dev.muster.api.ListAuditRequest;
@@ -218,21 +217,6 @@ class AuditTest {
                 .isEqualTo("UpdateService service web | image: nginx:1 -> nginx:2, command, deploy.labels.auth,"
                         + " deploy.labels.muster.backup.before, deploy.labels.muster.priority: (none) -> 5,"
                         + " deploy.replicas: 2 -> 3, environment.WORD");
-    }
-
-    @Test
-    void refusalsAreNotStoredWhileAnOlderManagerWouldCountThemAsActions() {
-        var older = new ControlFixture(FeatureLevel.DEV_BUILD_2);
-        older.control
-                .audit()
-                .note(AuditEntry.newBuilder()
-                        .setCategory(AuditEntry.Category.FAILURE)
-                        .build());
-        older.control.audit().note(entry("Login"));
-
-        assertThat(older.state().audit().values())
-                .extracting(AuditEntry::getCategory)
-                .containsExactly(AuditEntry.Category.ACTION);
     }
 
     private static AuditEntry entry(String action) {

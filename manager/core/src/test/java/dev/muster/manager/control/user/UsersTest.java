@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CreateUserRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListedSession;
 import dev.muster.api.RemoveUserRequest;
-import dev.muster.api.RequireSecondFactorRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.manager.control.ControlFixture;
@@ -41,24 +39,6 @@ class UsersTest {
 
     private static ListedSession session(String name) {
         return ListedSession.newBuilder().setName(name).setAddress("10.0.0.7").build();
-    }
-
-    @Test
-    void aSecondFactorWaitsUntilNoManagerIsOlder() {
-        var older = new ControlFixture(FeatureLevel.V0_2_0).control.users();
-        older.create(CreateUserRequest.newBuilder()
-                .setName("ann")
-                .setRole("admin")
-                .setPassword(PASSWORD)
-                .build());
-        var required = RequireSecondFactorRequest.newBuilder().setRequired(true).build();
-        var proof = new SecondFactors.Proof("", "B".repeat(32), "123456");
-        String why = "a second factor requires feature level 13: upgrade all managers first";
-
-        assertThatThrownBy(() -> older.secondFactors().offer("ann")).hasMessageContaining(why);
-        assertThatThrownBy(() -> older.secondFactors().require(required)).hasMessageContaining(why);
-        assertThatThrownBy(() -> older.signIn(session("ann"), PASSWORD, proof, false))
-                .hasMessageContaining(why);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static dev.muster.manager.image.registry.LoginCluster.helper;
 import static dev.muster.manager.image.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -21,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LoginRenewerTest {
-    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
+    private final LoginCluster cluster = new LoginCluster();
     private final FakeRegistries registries = cluster.registries;
     private final SteppedJob renewer = new SteppedJob(
             new LoginRenewer(cluster.log.states(), cluster.log, new LoginCheck(registries, () -> cluster.now)),

@@ -4,6 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.CreateServiceResponse;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.SetRegistryLoginRequest;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFixture;
@@ -38,11 +39,11 @@ public final class LoginCluster {
             new Random(7),
             new SecureRandom());
 
-    public LoginCluster(int featureLevel) {
+    public LoginCluster() {
         log.propose(new ChangeSetBuilder(now, "test")
                 .create(Cluster.newBuilder()
                         .setId("c1")
-                        .setFeatureLevel(featureLevel)
+                        .setFeatureLevel(FeatureLevel.CURRENT)
                         .build())
                 .build());
     }

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Actor;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.CreateServiceResponse;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.RemoveRegistryLoginRequest;
 import dev.muster.manager.control.ControlFixture;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryLoginsTest {
-    private final LoginCluster cluster = new LoginCluster(FeatureLevel.CURRENT);
+    private final LoginCluster cluster = new LoginCluster();
     private final FakeRegistries registries = cluster.registries;
 
     private static String image(CreateServiceResponse created) {
@@ -103,12 +102,6 @@ class RegistryLoginsTest {
                 .doesNotContain("right", auth("r.example", "right"));
         assertThat(loader.load(1).logins().get("r.example")).isEqualTo(cluster.stored());
         assertThat(cluster.stored().getAuth()).isEqualTo(auth("r.example", "right"));
-    }
-
-    @Test
-    void needsManagersThatKnowLogins() {
-        assertThatThrownBy(() -> new LoginCluster(FeatureLevel.DEV_BUILD_2).login(password("r.example", "right")))
-                .hasMessageContaining("requires feature level 11");
     }
 
     @Test

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.Blob;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.PruneSharedImagesRequest;
 import dev.muster.api.PruneSharedImagesResponse;
 import dev.muster.api.ShareImageRequest;
@@ -126,8 +125,6 @@ class ImageSharesTest {
         request.getVariantsBuilder(0).setLayers(0, base.blob());
         assertThatThrownBy(() -> first.share(request.build()))
                 .hasMessageContainingAll("do not match its configuration");
-        assertThatThrownBy(() -> TestLayer.find(new ControlFixture(FeatureLevel.DEV_BUILD_2).control.shares(), base))
-                .hasMessageContainingAll("feature level 11");
         assertThat(cluster.images()).isEmpty();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.AnnounceRestartRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Task;
@@ -23,14 +22,7 @@ class ExpectedHostsTest {
     private final ExpectedHosts hosts = new ExpectedHosts(() -> Cluster3.NOW, fixture.nanos::get);
 
     private void giveATaskALease() {
-        level(FeatureLevel.V0_3_0);
         cluster.task("web1", Task.Builder::getLeaseBuilder);
-    }
-
-    private void level(int level) {
-        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(level)
-                .build());
     }
 
     private NodeStatus status(String nodeId) {
@@ -69,15 +61,6 @@ class ExpectedHostsTest {
 
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_DOWN);
         assertThat(status("node1").getExpectedUntil()).isEqualTo(IN_THREE_MINUTES);
-    }
-
-    @Test
-    void nothingIsStoredWhileAManagerOfAnEarlierVersionMayLead() {
-        level(FeatureLevel.V0_2_0);
-        announce(false);
-
-        assertThat(status("node1").hasAwaitedUntil()).isTrue();
-        assertThat(status("node1").hasExpectedUntil()).isFalse();
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FloatingAddress;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -37,9 +36,6 @@ class FenceConfirmationsTest {
 
     @Test
     void timeWithoutALeaderDoesNotCountAsWaiting() {
-        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_3_0)
-                .build());
         var neverConfirms = fixture.agent("node2");
         cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
         cluster.task("web1", task -> task.getFenceBuilder().setSince(Timestamps.of(Cluster3.NOW.minusSeconds(3600))));
@@ -49,9 +45,6 @@ class FenceConfirmationsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAUsersFenceStopsWaitingForTheEndOfTheLease(boolean automatic) {
-        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_3_0)
-                .build());
         cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
         cluster.task("web1", task -> {
             task.getFenceBuilder().setNumber(7).setAutomatic(automatic);
@@ -85,7 +78,6 @@ class FenceConfirmationsTest {
         var address = FloatingAddress.newBuilder().setId("a");
         address.addCandidatesBuilder().setNodeId("node2");
         cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_3_0)
                 .addFloatingAddresses(address)
                 .build());
         cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
@@ -101,9 +93,6 @@ class FenceConfirmationsTest {
 
     @Test
     void aFenceIsConfirmedWhenAllNodesInItsNetworksHaveAppliedIt() {
-        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_3_0)
-                .build());
         var peer = fixture.agent("node2");
         var ingressOnly = fixture.agent("node3");
         cluster.node("node1", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
@@ -128,7 +117,6 @@ class FenceConfirmationsTest {
         address.addCandidatesBuilder().setNodeId("node1");
         address.addFormerHoldersBuilder().setNodeId("node1");
         cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_3_0)
                 .addFloatingAddresses(address)
                 .build());
         cluster.node(

@@ -2,9 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.TrustRule;
-import dev.muster.manager.state.FeatureLevels;
 import org.junit.jupiter.api.Test;
 
 class SessionTrustTest {
@@ -22,6 +20,5 @@ class SessionTrustTest {
         fixture.dispatcher.passUpdates();
 
         assertThat(agent.stream.sent.getLast().getTrustRulesList()).containsExactly(rule);
-        assertThat(FeatureLevels.needed(changes.build())).isEqualTo(FeatureLevel.V0_1_0);
     }
 }

@@ -59,7 +59,7 @@ final class CertificateCluster implements AutoCloseable {
     private ExecutorService threads;
 
     CertificateCluster(AcmeSettings acme) {
-        var cluster = Cluster.newBuilder().setId("c1").setFeatureLevel(FeatureLevel.V0_1_0);
+        var cluster = Cluster.newBuilder().setId("c1").setFeatureLevel(FeatureLevel.CURRENT);
         cluster.getSpecBuilder().getRoutesBuilder().setAcme(acme);
         put(cluster.build());
         var service = Service.newBuilder().setId("s1");
@@ -123,7 +123,7 @@ final class CertificateCluster implements AutoCloseable {
     void proxy(String nodeId, ProxyStatus.Builder status) {
         var node = Node.newBuilder().setId(nodeId);
         node.getStatusBuilder().setState(NodeState.NODE_READY);
-        node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0).setProxy(status);
+        node.getDescriptionBuilder().setProxy(status);
         put(node.build());
     }
 

@@ -9,14 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.TextFormat;
 import dev.muster.api.AcmeSettings;
 import dev.muster.api.CertificateOrder;
-import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Route;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -95,17 +92,6 @@ class CertificatePlanTest {
         assertThat(HostCertificates.of(cluster.state(), route).getProblem()).contains("a public CA");
         cluster.settings(acme -> acme.setUrl("ca").setEmail("ops@a.org"));
         assertThat(HostCertificates.of(cluster.state(), route).getProblem()).isEmpty();
-    }
-
-    @Test
-    void doesNothingBelowTheFeatureLevel() {
-        cluster.routes("a.org");
-        var older = Cluster.newBuilder()
-                .setId("c1")
-                .setFeatureLevel(FeatureLevel.DEV_BUILD_2)
-                .build();
-        assertThat(next(new ClusterStateBuilder(cluster.state()).put(older).build(), ID))
-                .isEmpty();
     }
 
     @ParameterizedTest

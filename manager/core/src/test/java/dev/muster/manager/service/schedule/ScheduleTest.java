@@ -64,10 +64,4 @@ class ScheduleTest {
     void saysWhatIsWrong(String text, String words) {
         assertThatThrownBy(() -> Schedule.parse(text)).hasMessageContaining(words);
     }
-
-    @ParameterizedTest
-    @CsvSource({"0 0 * * SUN-THU, true", "0 0 * * 0-4, false", "@daily, false", "never, false"})
-    void tellsWhatEarlierVersionsCannotRead(String text, boolean isNew) {
-        assertThat(Schedule.isNewForm(text)).isEqualTo(isNew);
-    }
 }

@@ -3,12 +3,8 @@ package dev.muster.manager.dashboard.view.deploy;
 import dev.muster.manager.dashboard.view.Query;
 import java.util.List;
 
-/**
- * The editor's fields for the files and variables that stack files name. It has no contents and no values.
- *
- * @param kept whether the cluster will keep the variables and env files
- */
-public record StackInputsView(List<Input> files, List<Input> variables, boolean kept) {
+/** The editor's fields for the files and variables that stack files name. It has no contents and no values. */
+public record StackInputsView(List<Input> files, List<Input> variables) {
 
     /** Where the content or value comes from. */
     public enum Source {

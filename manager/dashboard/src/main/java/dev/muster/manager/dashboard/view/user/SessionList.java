@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard.view.user;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.ListedSession;
 import dev.muster.api.text.LetterCase;
 import dev.muster.manager.dashboard.session.Reader;
@@ -20,9 +19,8 @@ import java.util.stream.Stream;
  * Sign-ins that are not known to have ended: the reader's first, then the newest. Pure.
  *
  * @param more how many match and are left out
- * @param kept false while a manager is too old for such lists
  */
-public record SessionList(List<Row> rows, int more, boolean kept) {
+public record SessionList(List<Row> rows, int more) {
     private static final int ROWS = 25;
 
     /** A sign-in. A form sends its {@code fields} to end it. */
@@ -73,7 +71,7 @@ public record SessionList(List<Row> rows, int more, boolean kept) {
                         reader.uses(session),
                         Map.of("user", session.getName(), "began", Long.toString(session.getBeganMs()))))
                 .toList();
-        return new SessionList(rows, found.size() - rows.size(), state.featureLevel() >= FeatureLevel.V0_1_0);
+        return new SessionList(rows, found.size() - rows.size());
     }
 
     private static String who(ListedSession session) {
