@@ -18,10 +18,10 @@ file_sums() {
     tar -xzf "$1"/muster-*-linux-"$own".tar.gz --to-command 'echo "$(sha256sum | cut -c1-64) $TAR_FILENAME"'
 }
 
-# The packages from which a cluster is upgraded.
+# The packages from which a cluster is upgraded: host by host from the last release, and by a common restart from 0.2.0.
 build_release() {
     local status=0
-    "$deploy/dist/released.sh" || status=$?
+    { "$deploy/dist/released.sh" && "$deploy/dist/released.sh" a46890f5; } || status=$?
     if [ "$status" -ne 3 ]; then return "$status"; fi
     leave_out "the upgrade from the last release" "it needs the git history"
 }

@@ -3,6 +3,7 @@ package dev.muster.architecture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.cli.Muster;
 import dev.muster.cli.console.Console;
 import dev.muster.node.host.BuildFacts;
@@ -33,6 +34,12 @@ class VersionTest {
     @Test
     void theChangelogBeginsWithThisVersion() {
         assertThat(headings).first().isEqualTo(revision);
+    }
+
+    @Test
+    void theFeatureLevelsNameTheLastTwoReleases() {
+        assertThat(find("CHANGELOG.md", "(?m)^## (.*)$"))
+                .startsWith(FeatureLevel.CURRENT_RELEASE, FeatureLevel.PREVIOUS_RELEASE);
     }
 
     @Test

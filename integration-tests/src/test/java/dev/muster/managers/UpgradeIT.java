@@ -2,9 +2,9 @@ package dev.muster.managers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.network.NetworkFeatures;
 import dev.muster.cluster.ConfigWriter;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.OnCluster;
@@ -22,21 +22,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Managers with the feature level of an earlier release (eeb9e9d5) are upgraded one after the other while clients write. New
- * features stay off until the last manager is upgraded.
- */
-@OnCluster(managers = 3, workers = 1, daemons = "--feature-level 5", handsOn = true)
+/** Managers lose their option {@code --feature-level} one after the other, while clients write. */
+@OnCluster(managers = 3, workers = 1, daemons = "--feature-level " + FeatureLevel.PREVIOUS, handsOn = true)
 @Order(10)
 @Tag("group.faults")
 class UpgradeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Integer> MANAGERS = List.of(1, 2, 3);
-    private static final int WORKER = 4;
-
-    /** A feature that older managers do not know. */
-    private static final String NEW =
-            "docker network create --driver overlay --opt " + NetworkFeatures.VNI + "=5000 fixed";
 
     private final TestCluster cluster;
     private final SwarmView swarm;
@@ -44,12 +36,6 @@ class UpgradeIT {
     UpgradeIT(TestCluster cluster) {
         this.cluster = cluster;
         this.swarm = new SwarmView(cluster);
-    }
-
-    private void isRefusedThrough(int host) {
-        assertThat(cluster.type(host, NEW).err())
-                .as("through node-" + host)
-                .contains("requires feature level 11: upgrade all managers first");
     }
 
     private int featureLevel() throws IOException {
@@ -67,8 +53,7 @@ class UpgradeIT {
 
     @Test
     void theLevelRisesWithTheLastManagerAndNothingIsLost() throws IOException {
-        MANAGERS.forEach(this::isRefusedThrough);
-        int oldLevel = featureLevel();
+        assertThat(cluster.type(1, "muster status").out()).contains("none has the option --feature-level");
         Files.delete(cluster.daemonOptions());
         var old = new TreeSet<>(MANAGERS);
         var acknowledged = new TreeSet<String>();
@@ -80,17 +65,13 @@ class UpgradeIT {
                         .filter(manager -> manager != host)
                         .findFirst()
                         .orElseThrow();
+                assertThat(featureLevel()).isEqualTo(FeatureLevel.PREVIOUS);
                 cluster.host("stop", host);
-                isRefusedThrough(other);
                 cluster.host("start", host);
                 swarm.awaitReachable(SOON, host, other);
                 old.remove(host);
             }
-            Eventually.within(SOON, () -> assertThat(featureLevel()).isGreaterThan(oldLevel));
-            cluster.type(1, NEW).ok();
-            // A node of the old version could no longer become a manager.
-            cluster.host("stop", WORKER);
-            cluster.host("start", WORKER);
+            Eventually.within(SOON, () -> assertThat(featureLevel()).isEqualTo(FeatureLevel.CURRENT));
             acknowledged.addAll(one.stop(SOON));
             acknowledged.addAll(another.stop(SOON));
         }
@@ -98,9 +79,5 @@ class UpgradeIT {
         for (int host : MANAGERS) {
             assertThat(swarm.configs(host)).as("read through node-" + host).containsAll(acknowledged);
         }
-        assertThat(cluster.type(1, "docker network inspect --format '{{json .Options}}' fixed")
-                        .ok())
-                .as("what was refused is done")
-                .contains("\"" + NetworkFeatures.VNI + "\":\"5000\"");
     }
 }

@@ -18,7 +18,8 @@ enum Release {
     FIRST("834ba21", "2026-12-26T11:00:00Z"),
     SECOND("eeb9e9d5", "2026-12-26T11:00:00Z"),
     THIRD("72c0b80b", "2026-12-30T11:14:00Z"),
-    FOURTH("a46890f5", "2027-01-02T14:55:10Z");
+    FOURTH("a46890f5", "2027-01-02T14:55:10Z"),
+    FIFTH("d9b01b85", "2027-01-09T20:00:30Z");
 
     private final String commit;
 
@@ -69,6 +70,7 @@ enum Release {
             case SECOND -> ReleasedStates.assertSecond(state);
             case THIRD -> ReleasedStates.assertThird(state);
             case FOURTH -> ReleasedStates.assertFourth(state);
+            case FIFTH -> ReleasedFifth.assertIn(state);
         }
     }
 

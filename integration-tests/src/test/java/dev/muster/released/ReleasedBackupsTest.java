@@ -61,7 +61,8 @@ class ReleasedBackupsTest {
     static List<Arguments> releases() {
         return List.of(
                 Arguments.of(Release.THIRD, ReleasedShop.THIRD, "20261230T111227Z-v13.backup"),
-                Arguments.of(Release.FOURTH, ReleasedShop.FOURTH, "20270102T145131Z-v15.backup"));
+                Arguments.of(Release.FOURTH, ReleasedShop.FOURTH, "20270102T145131Z-v15.backup"),
+                Arguments.of(Release.FIFTH, ReleasedShop.FIFTH, "20270109T195625Z-v16.backup"));
     }
 
     @BeforeEach
@@ -80,6 +81,7 @@ class ReleasedBackupsTest {
         restic.restore(Restic.newest(snapshots, Instant.MAX, "shop_data"), volumes.resolve("shop_data"), true);
 
         assertThat(snapshots)
+                .filteredOn(one -> one.series().equals("shop_data"))
                 .extracting(Snapshot::id, Snapshot::series, Snapshot::node)
                 .containsExactly(tuple(shop.snapshot(), "shop_data", "node-2"));
         assertThat(volumes.resolve("shop_data/_data/f")).hasBinaryContent("kept\n".getBytes(UTF_8));

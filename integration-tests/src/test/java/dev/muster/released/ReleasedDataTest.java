@@ -194,6 +194,15 @@ class ReleasedDataTest {
                 assertShopWorker(directory.resolve("node-2"));
                 assertFourthVolumes(directory.resolve("node-1"), directory.resolve("node-2"));
             }
+            case FIFTH -> {
+                assertShopWorker(directory.resolve("node-2"));
+                assertThat(contents(directory.resolve("node-1")))
+                        .isEqualTo(Map.of(
+                                "copied", "copied", "dropped", "dropped", "moved", "moved", "plain", "plain-1",
+                                "slot-2", "slot-2"));
+                assertThat(contents(directory.resolve("node-2")).values())
+                        .containsExactly("anonymous", "guarded", "plain-2", "kept", "slot-1");
+            }
         }
     }
 

@@ -32,6 +32,7 @@ record ReleasedShop(
         String volumesPassword,
         String statePassword,
         String snapshot,
+        long snapshotBytes,
         String backupOperation,
         List<String> blobs,
         List<String> webTasks,
@@ -43,6 +44,7 @@ record ReleasedShop(
             "f52aee7b28e68bf8340af21c954c207590e16f10",
             "ab1da0dcba0ce238ee0d665b727ab034ae7b6ce8",
             "41c83e70dd9dc4aac04e12c1836233708d10376ddbc987e9a2e3dcedf8d52b42",
+            245,
             "21i2a3jm9zc6b2z84z7xyi3nw",
             List.of(
                     "sha256:ba1ce0f378f5df9ad33bb700fb5dc8599476948cc16530c896ddb8ebc0b23af9",
@@ -55,6 +57,7 @@ record ReleasedShop(
             "cf2cd6e3717c4d7cd76310901f9cb9b3e00ea21f",
             "35554a14ea6e6c0c57fe0f887605428388a734db",
             "386b45be5d2b95fabce923246cc001a8a7f9ab7fe8d6be1c38b8aef1469ba58a",
+            245,
             "2rba3kd1cynt2nz1upci70g8t",
             List.of(
                     "sha256:4e403cda8504fbcdfa06bf309dd1f4aa25930ef0fd83269344b030f062c753c0",
@@ -62,6 +65,19 @@ record ReleasedShop(
                     "sha256:e35815a2cfe353cac0950610979f7686d1cbdcba6ad1de2057549d7240f1a8a4"),
             List.of("41h8txwjz4uenxdhfkwgbgvfy", "04ka01c9x6lymw6vfdbvfrved", "0uz4luwd2i2lylx370sfw1q39"),
             Instant.parse("2027-01-03T01:30:00Z"));
+
+    static final ReleasedShop FIFTH = new ReleasedShop(
+            "3e8cd66210c8ac86e3c8a44591481f3b743d42b1",
+            "642bcb590b6da1a2be36c9d6a2fd350e6f9f982e",
+            "84e695321fa6ece1725503bb142d6dd7bd2291a4b83361c9d5997cd194986c50",
+            283,
+            "dw46rg5oqq3t3u7tho4uxttsf",
+            List.of(
+                    "sha256:0714b131fd228b7ba94b2964deea6ef795253b7abbbf2ba8c55ab1f6af0f5189",
+                    "sha256:49366cf0b6da12e8c43eab363c496730bc64cf372c2a59d320d0c33b4ec1ca66",
+                    "sha256:e8b482ac202053c455b9f4683e72b58b6125161d66b87192963970eec5743ba1"),
+            List.of("a1v630dsi3q05mezmq0wv9nnw", "493p55nlu5bp0gr29hneqgt93", "6kpx7i2yi8jk4o9lg6lhc2ype"),
+            Instant.parse("2027-01-10T01:30:00Z"));
 
     void assertIn(ClusterState state) {
         assertThat(state.secretNamed("shop_pw")
@@ -147,7 +163,7 @@ record ReleasedShop(
         assertThat(volume.getPolicy().getSchedule()).isEqualTo("@daily");
         assertThat(volume.getBackupsList())
                 .extracting(VolumeBackup::getSnapshot, VolumeBackup::getNode, VolumeBackup::getBytes)
-                .containsExactly(tuple(snapshot, "node-2", 245L));
+                .containsExactly(tuple(snapshot, "node-2", snapshotBytes));
         assertThat(volume.getStandbyFailure().getMessage()).matches("no node (can take it|is suitable).*");
         assertThat(state.operations().get(backupOperation))
                 .extracting(StorageOperation::getType, StorageOperation::getStep)

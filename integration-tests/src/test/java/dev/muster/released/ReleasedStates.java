@@ -150,7 +150,7 @@ final class ReleasedStates {
         assertFourthVolumes(state);
     }
 
-    private static void assertFourthVault(ClusterState state) {
+    static void assertFourthVault(ClusterState state) {
         var token = state.secretNamed("vault_token").orElseThrow();
         assertThat(token.getSpec().getData().toStringUtf8()).isEqualTo("gamma\n");
         assertThat(state.cluster().orElseThrow().getStackKeySeedsList()).hasSize(1);

@@ -61,6 +61,17 @@ class ReleasedVolumesTest {
                         shop + ", backup",
                         "slot-1 on node-2 for [slots.1]",
                         "slot-2 on node-1 for [slots.2]");
+            case FIFTH ->
+                List.of(
+                        "copied on node-1 for [copied.], standby copy on node-2",
+                        "dropped on node-1 for [dropped.], backup",
+                        "guarded on node-2 for [guarded.]",
+                        "moved on node-1 for [moved.], old copy on node-2",
+                        "plain on node-1 for [plain.1]",
+                        "plain on node-2 for [plain.2]",
+                        shop + ", backup",
+                        "slot-1 on node-2 for [slots.1]",
+                        "slot-2 on node-1 for [slots.2]");
         };
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The volumes of {@link UpgradeFromReleaseIT}, both on node-3: the database's has a standby copy, and another is moving. */
+/** The volumes of a {@link ReleasedCluster}, both on node-3: the database's has a standby copy, and another is moving. */
 record UpgradedVolumes(TestCluster cluster) {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int HOME = 3;

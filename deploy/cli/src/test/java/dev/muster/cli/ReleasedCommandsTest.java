@@ -22,7 +22,7 @@ class ReleasedCommandsTest {
     private static final String OF_THE_DAEMON = "(container )?(create|run)\t--(userns-remap|allow-privileged)";
 
     @ParameterizedTest
-    @ValueSource(strings = {"834ba21", "eeb9e9d5", "72c0b80b", "a46890f5"})
+    @ValueSource(strings = {"834ba21", "eeb9e9d5", "72c0b80b", "a46890f5", "d9b01b85"})
     void everyCommandAndFlagIsStillThere(String version) throws IOException {
         try (var released = ReleasedCommandsTest.class.getResourceAsStream("/released/" + version + ".tsv")) {
             var lines = new String(released.readAllBytes(), StandardCharsets.UTF_8)

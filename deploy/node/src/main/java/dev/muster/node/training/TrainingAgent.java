@@ -2,6 +2,7 @@ package dev.muster.node.training;
 
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.DispatcherGrpc;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Platform;
@@ -45,6 +46,7 @@ final class TrainingAgent {
 
     static NodeDescription description(int number) {
         return NodeDescription.newBuilder()
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .setHostname("node-" + number)
                 .setPlatform(Platform.newBuilder().setOs("linux").setArchitecture("x86_64"))
                 .setResources(

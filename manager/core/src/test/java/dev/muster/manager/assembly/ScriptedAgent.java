@@ -3,6 +3,7 @@ package dev.muster.manager.assembly;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.DispatcherGrpc;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.Task;
@@ -37,6 +38,7 @@ final class ScriptedAgent implements AutoCloseable {
         var async = DispatcherGrpc.newStub(channel);
         var request = SessionRequest.newBuilder();
         request.getDescriptionBuilder()
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .setHostname(hostname)
                 .getResourcesBuilder()
                 .setNanoCpus(CPUS * 1_000_000_000L)

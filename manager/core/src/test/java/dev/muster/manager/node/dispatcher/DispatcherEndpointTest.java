@@ -10,6 +10,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.DispatcherGrpc;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Generation;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.NodeDescription;
@@ -135,7 +136,9 @@ class DispatcherEndpointTest {
             var streams = DispatcherGrpc.newStub(channel).withInterceptors(identified);
             streams.session(
                     SessionRequest.newBuilder()
-                            .setDescription(NodeDescription.newBuilder().setHostname("host-" + nodeId))
+                            .setDescription(NodeDescription.newBuilder()
+                                    .setFeatureLevel(FeatureLevel.CURRENT)
+                                    .setHostname("host-" + nodeId))
                             .build(),
                     session);
             sessionId = session.next().getSessionId();

@@ -2,6 +2,7 @@ package dev.muster.manager.node.dispatcher;
 
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Generation;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.SessionMessage;
@@ -95,7 +96,9 @@ final class DispatcherFixture {
 
     static SessionRequest request(String nodeId) {
         return SessionRequest.newBuilder()
-                .setDescription(NodeDescription.newBuilder().setHostname("registered-" + nodeId))
+                .setDescription(NodeDescription.newBuilder()
+                        .setFeatureLevel(FeatureLevel.CURRENT)
+                        .setHostname("registered-" + nodeId))
                 .build();
     }
 }

@@ -6,6 +6,7 @@ import static io.grpc.Status.Code.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.AnnounceRestartRequest;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeHost;
@@ -39,7 +40,9 @@ class NodeHostsTest {
         Machine(String boot, String address, String advertised) {
             this.address = address;
             this.request = SessionRequest.newBuilder()
-                    .setDescription(NodeDescription.newBuilder().setBoot(boot))
+                    .setDescription(NodeDescription.newBuilder()
+                            .setFeatureLevel(FeatureLevel.CURRENT)
+                            .setBoot(boot))
                     .setDataPathAddress(advertised)
                     .setAddressMissing(!boot.isEmpty() && !address.equals(advertised))
                     .build();
