@@ -143,7 +143,7 @@ class TlsTest {
             daemon.json("/a");
             daemon.json("/b");
         }
-        assertThat(clients).hasSize(2);
+        assertThat(clients).as("the check of the version, and two calls").hasSize(3);
         assertThat(clients.getFirst()).isEqualTo(clients.getLast());
     }
 
