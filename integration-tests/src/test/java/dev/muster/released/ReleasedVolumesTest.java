@@ -7,11 +7,15 @@ import com.google.protobuf.Message;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
+import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.service.volume.VolumeState;
@@ -22,6 +26,7 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.Verdict;
 import dev.muster.manager.storage.loop.StorageLoops;
+import dev.muster.node.upgrade.StateConversions;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
 import java.io.IOException;
@@ -109,19 +114,67 @@ class ReleasedVolumesTest {
                 .containsExactly("moved is missing on node-2", "shop_data is missing on node-2");
     }
 
+    @Test
+    void nodesThatHaveNotReportedYetKeepTheirVolumesAndCopies() throws URISyntaxException {
+        var before = Release.FOURTH.backedUpState();
+
+        upgrade(Release.FOURTH, List.of());
+
+        assertThat(state.volumes().values())
+                .map(this::describe)
+                .containsExactly(
+                        "copied on node-1 for [copied.], standby copy on node-2",
+                        "moved on node-2 for [moved.], old copy on node-1",
+                        "shop_data on node-2 for [shop_db.], backup");
+        assertThat(state.volumes().values())
+                .allMatch(volume -> VolumeState.of(state, volume) instanceof VolumeState.Unconfirmed);
+        assertThat(state.nodesWithVolume("slot-1"))
+                .containsExactly(node("node-2").getId());
+        assertThat(state.nodesWithVolume("plain")).isEqualTo(state.nodes().keySet());
+        assertThat(state.tasks()).isEqualTo(before.tasks());
+        assertThat(state.operations().keySet()).isSubsetOf(before.operations().keySet());
+    }
+
+    /** The records of 0.1.0 do not say whether their homes have had the volumes. */
+    @Test
+    void aTaskChecksItsVolumeBeforeItsNodeHasReported() throws URISyntaxException {
+        upgrade(Release.THIRD, List.of());
+
+        var service = state.serviceNamed("shop_db").orElseThrow();
+        assertThat(state.tasksByService(service.getId()).stream().filter(TaskStates::active))
+                .singleElement()
+                .satisfies(task -> assertThat(SlotVolumes.expected(state, task)).containsOnlyKeys("shop_data"));
+    }
+
+    @Test
+    void anOldCopyFromBeforeThePresentHomeIsMarkedAsReplaced() throws URISyntaxException {
+        upgrade(Release.FOURTH, List.of());
+        var now = sources.clock().instant();
+        var moved = state.volumes().get("moved").toBuilder();
+        moved.getOldCopyBuilder()
+                .setAt(Timestamps.of(Timestamps.instant(moved.getHomedAt()).minusSeconds(1)));
+        apply(new ChangeSetBuilder(now, "test").update(moved.build()).build());
+
+        StateConversions.ALL.forEach(one -> one.changes(state, now).toList().forEach(this::apply));
+
+        assertThat(CopyList.old(state.volumes().get("moved"))).singleElement().matches(StandbyCopy::getReplaced);
+    }
+
     private void upgrade(Release release, List<String> hosts) throws URISyntaxException {
         sources = release.sources();
         state = release.backedUpState();
-        update(state.cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.CURRENT)
-                .build());
+        var now = sources.clock().instant();
+        var cluster = state.cluster().orElseThrow().toBuilder().setFeatureLevel(FeatureLevel.PREVIOUS);
+        apply(new ChangeSetBuilder(now, "test").update(cluster.build()).build());
+        for (var conversion : StateConversions.ALL) {
+            conversion.changes(state, now).toList().forEach(this::apply);
+            assertThat(conversion.changes(state, now)).isEmpty();
+        }
+        update(state.cluster().orElseThrow());
         for (var host : hosts) {
             var volumes = LocalVolumes.open(directory.resolve(host, "volumes"), sources.clock(), new HostEvents());
             var node = node(host);
-            node.getDescriptionBuilder()
-                    .setFeatureLevel(FeatureLevel.CURRENT)
-                    .clearVolumes()
-                    .addAllVolumes(volumes.inventory().names());
+            node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.CURRENT).clearVolumes();
             update(node.build());
             assertThatThrownBy(() -> volumes.reporter().run(report -> {
                         new VolumeReports(state, node.getId(), sources.clock().instant())

@@ -47,7 +47,6 @@ final class NodeDescriptions {
                 .setFeatureLevel(FeatureLevel.CURRENT)
                 .setHeapBytes(host.heapBytes())
                 .setBoot(boot)
-                .setTellsVolumes(true)
                 .setAllowsPrivileged(host.allowsPrivileged())
                 .setMetricsPort(host.metricsPort());
         new TreeMap<>(PLUGINS)

@@ -265,7 +265,6 @@ public final class WorkerNode implements AutoCloseable {
                                 devices, agent.controllers().tasks()))
                         .mergeFrom(storage.describe())
                         .setNetwork(services.networks().describe())
-                        .addAllVolumes(services.volumes().inventory().names())
                         .addAllPlugins(NodeDescriptions.plugins(services.volumes()))
                         .addAllCsiDrivers(services.csi().drivers())
                         .build(),

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  *
  * @param series restic's host name
  * @param node the hostname of the node that made it
- * @param version that of the volume; empty in other backups, and in those from before 0.3.0
+ * @param version that of the volume; empty if the snapshot has no such tag
  */
 public record Snapshot(String id, Instant at, String series, String node, DataVersion version) {
     static final String DATA_TAG = "data:";

@@ -18,14 +18,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -36,9 +33,6 @@ import java.util.stream.Collectors;
  */
 public final class VolumeInventory {
     private static final System.Logger LOG = System.getLogger(VolumeInventory.class.getName());
-
-    /** The limit for {@link #names}: half of the managers' limit for a node's description. */
-    private static final int MAX_NAME_BYTES = 32 * 1024;
 
     /** Beside the content: in which boot, and in which directory, files were last seen. */
     private static final String SEEN = "files-seen";
@@ -52,8 +46,6 @@ public final class VolumeInventory {
 
     /** The volumes that have failed a check since the last report. */
     private final Set<String> missed = ConcurrentHashMap.newKeySet();
-
-    private volatile List<String> names = List.of();
 
     /** @param id empty if the volume is left out */
     private record Known(String file, String id) {}
@@ -206,28 +198,6 @@ public final class VolumeInventory {
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         }
-    }
-
-    /** For older managers and CLIs: the first volumes that have content. The previous result if the disk cannot be read. */
-    public List<String> names() {
-        try {
-            var listed = new ArrayList<String>();
-            int bytes = 0;
-            for (var name : new TreeSet<>(directories(root))) {
-                var content = look(name).getContent();
-                if (content != Content.ABSENT && content != Content.EMPTY) {
-                    bytes += name.length();
-                    if (bytes > MAX_NAME_BYTES) {
-                        break;
-                    }
-                    listed.add(name);
-                }
-            }
-            names = List.copyOf(listed);
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "cannot list {0}: {1}", root, e.getMessage());
-        }
-        return names;
     }
 
     /** Whether the disk of a volume or a copy takes no writes. After an error, ext4 still calls itself writable. */

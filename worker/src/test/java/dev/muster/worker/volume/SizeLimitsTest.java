@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.api.ReportVolumesResponse;
+import dev.muster.api.ReportedVolume;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.mount.Mounts;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class SizeLimitsTest {
         var content = volumes.use("a", LIMITED, VolumeFiller.none()).mountpoint();
         Files.writeString(content.resolve("row"), "1");
         assertThat(shell(flood)).isNotZero();
-        assertThat(volumes.inventory().names()).containsExactly("db");
+        assertThat(volumes.inventory().look("db").getContent()).isEqualTo(ReportedVolume.Content.FILLED);
         volumes.release("a", false);
         assertThat(shell("cd disk; cp -a volumes/db copy; rm copy/_data/flood; mv volumes/db old; mv copy volumes/db"))
                 .isZero();

@@ -1,7 +1,10 @@
 package dev.muster.worker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.muster.api.ReportedVolume;
+import dev.muster.api.ReportedVolume.Content;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,28 +35,14 @@ class VolumeInventoryTest {
         volume("share", Map.of("type", "nfs", "device", "nas:/x"), false, true);
         Files.createDirectories(root.resolve("half"));
         var kept = new VolumeInventory(root, "boot");
-        assertThat(kept.names()).containsExactly("db");
+        assertThat(kept.all().values())
+                .extracting(ReportedVolume::getName, ReportedVolume::getContent)
+                .containsExactly(tuple("db", Content.FILLED), tuple("empty", Content.EMPTY));
 
         Files.writeString(root.resolve("empty/_data/file"), "x");
         Files.delete(root.resolve("db/opts.json"));
-        assertThat(kept.names()).containsExactly("empty");
-    }
-
-    @Test
-    void volumesThatAreNotListedTakeNoRoomInTheList() throws IOException {
-        for (int i = 0; i < 520; i++) {
-            volume("%064x".formatted(i), Map.of(), true, true);
-        }
-        volume("pgdata", Map.of(), false, true);
-
-        assertThat(new VolumeInventory(root, "boot").names()).containsExactly("pgdata");
-    }
-
-    @Test
-    void soManyThatManagersWouldRefuseThemAreCutShort() throws IOException {
-        for (int i = 0; i < 200; i++) {
-            volume("%03d".formatted(i) + "x".repeat(200), Map.of(), false, true);
-        }
-        assertThat(new VolumeInventory(root, "boot").names()).hasSizeBetween(100, 199);
+        assertThat(kept.all().values())
+                .extracting(ReportedVolume::getName, ReportedVolume::getContent)
+                .containsExactly(tuple("empty", Content.FILLED));
     }
 }

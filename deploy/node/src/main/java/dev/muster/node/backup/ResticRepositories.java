@@ -202,7 +202,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
         }
     }
 
-    /** The latest state of the same cluster, whatever the clocks have said. Backups from before 0.3.0 have only a time. */
+    /** The latest state of the same cluster, whatever the clocks have said. A snapshot without a version has only its time. */
     private static Snapshot latest(Snapshot lastByTime, List<Snapshot> states) {
         if (lastByTime.version().getId().isEmpty()) {
             return lastByTime;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The conversions of the cluster's state. The leader runs them by their levels, and within a level in this order. */
 public final class StateConversions {
-    public static final List<Conversion> ALL = List.of();
+    public static final List<Conversion> ALL = List.of(new VolumeNames(), new VolumeMarks());
 
     private StateConversions() {}
 }

@@ -11,9 +11,9 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -44,12 +44,12 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
             return Optional.of(new NumberedHome(
                     state, task, volumes, records, records.getFirst().getHome()));
         }
-        if (volumes.stream().allMatch(name -> state.nodesWithVolume(name).isEmpty())) {
-            return Optional.empty();
-        }
+        boolean anyData =
+                volumes.stream().anyMatch(name -> !state.nodesWithVolume(name).isEmpty());
         return state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
                 .filter(SlotVolumes::hasStarted)
                 .max(Comparator.comparing(TaskTimes::created))
+                .filter(last -> anyData || VolumeReports.isAwaited(state, last.getNodeId()))
                 .map(last -> new NumberedHome(state, task, volumes, records, last.getNodeId()));
     }
 
@@ -81,7 +81,7 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
     /** The node for which it waits. That may be a new one, with the disk of the old. */
     Optional<Node> node() {
         if (records.isEmpty()) {
-            return hasData(nodeId) ? usable(nodeId) : Optional.empty();
+            return hasData(nodeId) || VolumeReports.isAwaited(state, nodeId) ? usable(nodeId) : Optional.empty();
         }
         var volume = records.getFirst();
         var moved = VolumeState.of(state, volume).isAtHome()
@@ -108,11 +108,9 @@ record NumberedHome(ClusterState state, Task task, List<String> volumes, List<Vo
     }
 
     /** Whether the node has said all that it has. It may have joined with the disk of another slot. */
-    private boolean isListed(Node node) {
+    private static boolean isListed(Node node) {
         var list = node.getVolumeList();
-        return node.hasVolumeList()
-                ? !list.getCut() && !list.getOutdated()
-                : records.isEmpty() || !LegacyVolumes.willReportVersions(state, node);
+        return node.hasVolumeList() && !list.getCut() && !list.getOutdated();
     }
 
     /** A replica that runs on a node may not have written its data yet. */

@@ -163,8 +163,7 @@ final class VolumeHomes {
         }
         var last = last().flatMap(former -> state.node(former.getNodeId()));
         if (last.isPresent()) {
-            // Data on other nodes is older. If this node has none, it was removed, or the node's version does not
-            // report volumes.
+            // Data on other nodes is older. If this node has none, it was removed.
             return last.filter(this::hasSome).stream().toList();
         }
         var prepared = prepared().filter(this::hasSome);
@@ -222,7 +221,16 @@ final class VolumeHomes {
     private boolean has(Node node, String volume) {
         return recorded.has(volume, node.getId())
                 || numbered.filter(home -> home.has(volume, node.getId())).isPresent()
-                || state.nodesWithVolume(volume).contains(node.getId());
+                || state.nodesWithVolume(volume).contains(node.getId())
+                || (!node.hasVolumeList() && hasRunOn(node, volume));
+    }
+
+    /** Whether a task of the slot may have written to the volume on that node. */
+    private boolean hasRunOn(Node node, String volume) {
+        return state.tasksBySlot(group.serviceId(), task.getSlot()).stream()
+                .filter(other -> other.getNodeId().equals(node.getId()) && SlotVolumes.hasStarted(other))
+                .flatMap(other -> VolumeRecords.names(state.revision(other), other.getSlot()))
+                .anyMatch(volume::equals);
     }
 
     /** The last task of the slot that was given a node and had one of the volumes. */
@@ -237,7 +245,7 @@ final class VolumeHomes {
 
     /** The task with a note for users, if its volumes on this node may not hold the data that they expect. */
     Task noted(Node node, List<Sharer> sharers) {
-        if (volumes.isEmpty() || !(node.hasVolumeList() || node.getDescription().getTellsVolumes())) {
+        if (volumes.isEmpty() || !node.hasVolumeList()) {
             return task;
         }
         var last = last();

@@ -132,7 +132,7 @@ public final class ClusterState {
 
     /** Ids of the nodes that have content in a volume of the name. */
     public Set<String> nodesWithVolume(String name) {
-        return indexes.volumes().nodesWithContent(name, indexes.nodes());
+        return indexes.volumes().nodesWithContent(name);
     }
 
     public VolumeIndex volumeIndex() {

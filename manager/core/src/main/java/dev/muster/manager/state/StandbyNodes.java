@@ -1,6 +1,5 @@
 package dev.muster.manager.state;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -14,14 +13,10 @@ public final class StandbyNodes {
     /** The revisions whose images the node keeps. */
     public static List<ServiceRevision> revisions(ClusterState state, String nodeId) {
         return state.taskQueries().leasedTasks().stream()
-                .filter(task -> task.getLease().getStandbyNode().equals(nodeId) && canCheck(state, nodeId))
+                .filter(task -> task.getLease().getStandbyNode().equals(nodeId))
                 .map(state::revision)
                 .distinct()
                 .toList();
-    }
-
-    private static boolean canCheck(ClusterState state, String nodeId) {
-        return FeatureLevels.nodeKnows(state, nodeId, FeatureLevel.V0_3_0);
     }
 
     /** A clause: why the node is not known to be able to start the task. It must not hold back a failover, which tries again. */

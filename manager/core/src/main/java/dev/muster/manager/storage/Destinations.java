@@ -13,7 +13,6 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.FailingNodes;
 import dev.muster.manager.service.volume.Leases;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -226,9 +225,7 @@ public final class Destinations {
             // Only a restore or a promotion can bring this volume, and both set aside what they replace.
             return false;
         }
-        return state.nodesWithVolume(name).contains(nodeId)
-                && !LegacyVolumes.mayListOldCopy(state, name, nodeId)
-                && !CopyList.isRetiring(state, name, nodeId);
+        return state.nodesWithVolume(name).contains(nodeId) && !CopyList.isRetiring(state, name, nodeId);
     }
 
     /** Tries the group's tasks on the node, after those of earlier choices. */

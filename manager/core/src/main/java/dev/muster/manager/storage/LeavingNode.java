@@ -40,8 +40,7 @@ public final class LeavingNode {
 
     public static LeavingWarnings warnings(ClusterState state, Node node) {
         var id = node.getId();
-        var names = new TreeSet<>(node.getDescription().getVolumesList());
-        names.addAll(state.volumeIndex().reportedBy(id).keySet());
+        var names = new TreeSet<>(state.volumeIndex().reportedBy(id).keySet());
         names.removeIf(name -> !state.nodesWithVolume(name).contains(id) || hasHomeElsewhere(state, name, id));
         state.volumeIndex().homedOn(id).values().forEach(volume -> names.add(volume.getName()));
         var uses = VolumeGroup.uses(state);

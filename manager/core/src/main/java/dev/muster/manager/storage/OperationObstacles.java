@@ -1,7 +1,6 @@
 package dev.muster.manager.storage;
 
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageOperation.Step;
@@ -15,7 +14,6 @@ import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.FailingNodes;
 import dev.muster.manager.service.volume.Fences;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
@@ -73,11 +71,9 @@ record OperationObstacles(ClusterState state, StorageOperation operation) {
                 .isPresent();
     }
 
-    /** A task that does not stop, and for which a fence is not enough: nobody has given up its data, or the cluster is too old. */
+    /** A task that does not stop, and for which a fence is not enough: nobody has given up its data. */
     Optional<Explained> stuckTask() {
-        if (operation.getHomeLost()
-                && !operation.getTo().equals(operation.getFrom())
-                && state.featureLevel() >= FeatureLevel.V0_3_0) {
+        if (operation.getHomeLost() && !operation.getTo().equals(operation.getFrom())) {
             return Optional.empty();
         }
         for (var task : VolumeGroup.users(state, StorageOperations.names(operation), operation.getFrom())) {
@@ -176,9 +172,10 @@ record OperationObstacles(ClusterState state, StorageOperation operation) {
     static boolean mayHaveNews(ClusterState state, String nodeId) {
         return VolumeState.isUnheard(state, nodeId)
                 || state.node(nodeId)
-                        .filter(node -> node.getVolumeList().getOutdated())
-                        .isPresent()
-                || (LegacyVolumes.reportsVersions(state, nodeId) && NodeEligibility.unreachable(state.node(nodeId)));
+                        .filter(node -> !node.hasVolumeList()
+                                || node.getVolumeList().getOutdated()
+                                || NodeEligibility.unreachable(Optional.of(node)))
+                        .isPresent();
     }
 
     /** Whether the copies to retire may have writes that the home lacks. They stay, unless a user sends the volume to that node. */

@@ -24,7 +24,6 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.Fences;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -202,7 +201,7 @@ record OperationResult(
                                 .equals(volume.getVersion().getId()));
     }
 
-    /** Of the data that the node has copied or installed. An older node names none. */
+    /** Of the data that the node has copied or installed. */
     private DataVersion version(VolumeOrBuilder volume) {
         return operation.getReport().getVersionsOrDefault(volume.getName(), DataVersion.getDefaultInstance());
     }
@@ -222,8 +221,7 @@ record OperationResult(
         VolumeRecords.homed(state, volume, operation.getTo(), changes.at())
                 .clearHeldBy()
                 .clearStandbyFailure();
-        if (LegacyVolumes.reportsVersions(state, operation.getTo())
-                && operation.getReport().containsVersions(volume.getName())) {
+        if (operation.getReport().containsVersions(volume.getName())) {
             volume.setVersion(version(volume));
         }
         if (operation.getType() == StorageOperation.Type.MOVE

@@ -4,7 +4,6 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Reason.Code;
@@ -134,9 +133,7 @@ public final class OperationStep {
             if (before.hasVersion() && operation.getType() != StorageOperation.Type.PROMOTE) {
                 volume.setExpected(before.getVersion());
             }
-            if (holding
-                    ? state.featureLevel() >= FeatureLevel.V0_3_0
-                    : before.hasVersion() && !StorageOperations.switches(operation)) {
+            if (holding || (before.hasVersion() && !StorageOperations.switches(operation))) {
                 volume.setGeneration(DataGenerations.issue(state, record, changes.at()));
             }
             if (holding) {
@@ -169,10 +166,7 @@ public final class OperationStep {
 
     /** Those of the tasks that would be stopped. While an update cannot go on, their replacements keep their revision. */
     private List<String> revisionsToPrepare() {
-        int nodeLevel = state.node(operation.getTo())
-                .map(node -> node.getDescription().getFeatureLevel())
-                .orElse(0);
-        if (!StorageOperations.switches(operation) || Math.min(nodeLevel, state.featureLevel()) < FeatureLevel.V0_2_0) {
+        if (!StorageOperations.switches(operation)) {
             return List.of();
         }
         return VolumeGroup.users(state, StorageOperations.names(operation), operation.getFrom()).stream()
@@ -308,7 +302,7 @@ public final class OperationStep {
         }
         result.succeeded();
         boolean adopts = operation.getType() == StorageOperation.Type.ADOPT && operation.getRequested();
-        if ((switches || adopts) && state.featureLevel() >= FeatureLevel.V0_2_0) {
+        if (switches || adopts) {
             step(next, Step.STARTING);
         } else {
             report.getBackupsMap().values().stream()

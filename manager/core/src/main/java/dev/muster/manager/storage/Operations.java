@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.Repository;
 import dev.muster.api.RetireWork;
@@ -189,9 +188,7 @@ public final class Operations {
         if (NodeEligibility.unreachable(node)) {
             return Optional.of(NodeName.of(state, nodeId) + " is down");
         }
-        return node.get().getDescription().getFeatureLevel() < FeatureLevel.V0_1_0
-                ? Optional.of(NodeName.of(state, nodeId) + " runs an earlier version: upgrade it")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** Has the common home of the volumes give them new generations. */

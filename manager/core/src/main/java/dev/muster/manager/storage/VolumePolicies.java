@@ -2,7 +2,6 @@ package dev.muster.manager.storage;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.Durations;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
@@ -118,7 +117,7 @@ public final class VolumePolicies {
         return policies;
     }
 
-    /** Earlier versions took any label: one that is wrong asks for nothing. */
+    /** A stored revision may have a label that is wrong. Such a label asks for nothing. */
     public static Map<String, VolumePolicy> bySource(ServiceRevision revision) {
         var policies = new LinkedHashMap<String, VolumePolicy>();
         var mounts = revision.getTask().getContainer().getMountsList();
@@ -192,9 +191,6 @@ public final class VolumePolicies {
                             + ". To give each a new one of its own, use name: \"" + name + "-{{.Task.Slot}}\""));
         }
 
-        if (anyIn(spec) && state.featureLevel() < FeatureLevel.V0_1_0) {
-            warnings.add("backups and standby copies begin when all managers are upgraded");
-        }
         return warnings;
     }
 

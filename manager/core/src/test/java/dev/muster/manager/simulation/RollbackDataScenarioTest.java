@@ -14,6 +14,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.storage.FilledVolumes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -142,10 +143,7 @@ class RollbackDataScenarioTest extends StackScenario {
     @Test
     void aRollbackToALostVolumeSaysHowToKeepTheRunningData() {
         deploy("one", database("old", "node1"));
-        cluster.node(
-                "node1",
-                node -> node.setDescription(
-                        node.getDescription().toBuilder().setTellsVolumes(true).addVolumes("old")));
+        FilledVolumes.on(cluster.state(), "node1", cluster.now(), "old").forEach(cluster::commit);
         deploy("one", database("new", "node2"));
         cluster.nodeState("node1", NodeState.NODE_DOWN);
         var serving = cluster.tasks("shop_db").stream()

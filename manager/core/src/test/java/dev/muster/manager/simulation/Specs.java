@@ -26,6 +26,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.VolumeListStatus;
 import java.time.Duration;
 
 /** Short builders of services and nodes, for tests. */
@@ -133,7 +134,7 @@ public final class Specs {
         return UpdateConfig.newBuilder().setParallelism(parallelism).setDelay(Durations.of(delay));
     }
 
-    /** A node that is ready, with 4 cpus and 8 GiB. */
+    /** A node that is ready, with 4 cpus and 8 GiB. It has reported that it has no volumes. */
     public static Node.Builder node(String id) {
         return Node.newBuilder()
                 .setId(id)
@@ -147,6 +148,7 @@ public final class Specs {
                         .setResources(Resources.newBuilder()
                                 .setNanoCpus(4_000_000_000L)
                                 .setMemoryBytes(8L << 30)))
+                .setVolumeList(VolumeListStatus.getDefaultInstance())
                 .setStatus(
                         NodeStatus.newBuilder().setState(NodeState.NODE_READY).setAddress("192.0.2.1"));
     }

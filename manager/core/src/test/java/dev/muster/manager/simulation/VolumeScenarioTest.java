@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Mount;
+import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.storage.FilledVolumes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,10 +42,7 @@ class VolumeScenarioTest {
     }
 
     private void tells(String node, String... volumes) {
-        cluster.node(node, changed -> {
-            changed.getDescriptionBuilder().setTellsVolumes(true).clearVolumes().addAllVolumes(List.of(volumes));
-            return changed;
-        });
+        FilledVolumes.on(cluster.state(), node, cluster.now(), volumes).forEach(cluster::commit);
     }
 
     private void label(String node, String type) {
@@ -219,20 +218,23 @@ class VolumeScenarioTest {
         assertThat(notes()).containsExactly("volume dbdata has data on node2 too");
     }
 
-    /** An agent of an earlier version: the newest data may be there, and what others have is old. */
     @Test
-    void aServiceWhoseNodeDoesNotTellItsVolumesMovesAsInSwarm() {
-        cluster.nodes(3);
-        label("node3", "database");
-        cluster.create(Specs.constrained(database(1), "node.labels.type==database"));
+    void aTaskStaysWithANodeThatHasNotReportedItsVolumes() {
+        cluster.nodes(2);
+        cluster.create(database(1));
         cluster.run(LONG);
-        hasData("node1");
-        cluster.availability("node1", Availability.AVAILABILITY_DRAIN);
-        label("node2", "database");
-        cluster.nodeState("node3", NodeState.NODE_DOWN);
+        var home = running().getFirst();
+        var task = cluster.tasks("db").getFirst().getId();
+        cluster.node(home, Node.Builder::clearVolumeList);
+
+        cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(LONG);
-        assertThat(running()).containsExactly("node2");
-        assertThat(notes()).isEmpty();
+        assertThat(cluster.tasks("db")).map(Task::getId).containsExactly(task);
+
+        cluster.availability(home, Availability.AVAILABILITY_DRAIN);
+        cluster.run(LONG);
+        assertThat(running()).isEmpty();
+        assertThat(reasons()).singleElement().asString().startsWith("volume dbdata is on " + home + ", which is down");
     }
 
     @Test

@@ -251,13 +251,11 @@ class BackupsTest {
         cluster.simulation.remove("db");
         cluster.run(Duration.ofHours(2));
         assertThat(cluster.work(home)).isEmpty();
-        cluster.simulation.node(
-                home,
-                node -> node.setDescription(
-                        node.getDescription().toBuilder().clearVolumes().addVolumes("data")));
+
         cluster.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
         cluster.succeed();
         cluster.report(home, "data", false);
+        cluster.report(home, "wal", false);
         cluster.run(Duration.ofMinutes(5));
 
         assertThat(cluster.state().volumes()).containsOnlyKeys("data");

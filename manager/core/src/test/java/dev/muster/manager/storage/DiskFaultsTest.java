@@ -331,7 +331,7 @@ class DiskFaultsTest extends DiskScenario {
     void aNumberedReplicaDoesNotStartOnANodeThatHasYetToReport() {
         var host = deployMembers();
         host.disconnect();
-        simulation.put(Specs.node("node4").build());
+        simulation.put(Specs.node("node4").clearVolumeList().build());
         var clone = new SimulatedHost(
                 cluster,
                 disks,

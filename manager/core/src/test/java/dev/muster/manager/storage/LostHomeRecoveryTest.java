@@ -119,7 +119,9 @@ class LostHomeRecoveryTest {
         cluster.calls.backup(
                 BackupVolumeRequest.newBuilder().setName("data").setNode(other).build());
 
-        assertThat(cluster.state().volumes()).containsOnlyKeys("data@" + other);
+        assertThat(cluster.state().volumes()).containsOnlyKeys("data", "data@" + other);
+        assertThat(cluster.volume("data").getHome())
+                .isEqualTo(cluster.task("db").getNodeId());
     }
 
     /** The former home comes back, and lists the volume. */
@@ -182,6 +184,8 @@ class LostHomeRecoveryTest {
                         running -> assertThat(running).contains("db may still run on"),
                         first -> assertThat(first).contains("gets the old copy of"),
                         second -> assertThat(second).contains("does not get the standby copy of"));
+        cluster.simulation.nodeState(standby, NodeState.NODE_READY);
+        cluster.run(Duration.ofSeconds(1));
         assertThat(cluster.work(standby))
                 .singleElement()
                 .matches(work -> work.getRetire().getSetAside());
@@ -190,7 +194,9 @@ class LostHomeRecoveryTest {
     @Test
     void anOldCopyIsNotAdvisedAfterItsNodeHasDeletedIt() {
         var newHome = backUpAndMove();
+        var former = cluster.volume("data").getOldCopy().getNodeId();
         cluster.run(Duration.ofDays(1));
+        FilledVolumes.on(cluster.state(), former, cluster.simulation.now()).forEach(cluster.simulation::commit);
         cluster.simulation.nodeState(newHome, NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(1));
         assertThat(cluster.task("db").getStatus().getErr()).contains("muster volume restore data");
@@ -254,6 +260,8 @@ class LostHomeRecoveryTest {
 
         assertThat(response.getWarningsList())
                 .anyMatch(warning -> warning.contains("does not get the standby copy of"));
+        cluster.simulation.nodeState(standby.getNodeId(), NodeState.NODE_READY);
+        cluster.run(Duration.ofSeconds(1));
         assertThat(cluster.work(standby.getNodeId())).singleElement().satisfies(work -> {
             assertThat(work.getRetire().getSetAside()).isTrue();
             assertThat(work.getVolumes(0).getDirectory()).isEqualTo(standby.getDirectory());

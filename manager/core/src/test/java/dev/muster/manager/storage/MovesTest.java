@@ -267,7 +267,7 @@ class MovesTest {
         cluster.run(Duration.ofHours(1));
         assertThat(cluster.task("db").getStatus().getErr())
                 .isEqualTo("volume data is on " + from + ", which is down; start " + from
-                        + " to go on without loss; if the host is lost, use the standby copy of 2026-01-01T00:00:01Z on "
+                        + " to go on without loss; if the host is lost, use the standby copy of 2026-01-01T00:00:05Z on "
                         + to
                         + " (all later writes are lost): muster volume promote data; the task may still run on " + from
                         + ", and is kept until that node returns");

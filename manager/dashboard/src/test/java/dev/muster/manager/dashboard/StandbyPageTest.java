@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Volume;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.storage.FilledVolumes;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class StandbyPageTest extends PagesScenario {
         volume.getStandbyBuilder().setNodeId("node2");
         volume.getPolicyBuilder().getStandbyBuilder().setSeconds(60);
         cluster.put(volume.build());
+        cluster.put(FilledVolumes.standbyCopy(volume));
         assertThat(page("volumes/db")).contains("has a standby copy from").doesNotContain("no longer updated");
 
         cluster.replace(

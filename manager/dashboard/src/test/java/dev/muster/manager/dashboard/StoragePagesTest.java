@@ -26,8 +26,10 @@ import dev.muster.manager.control.gate.Views;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
+import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.storage.FilledVolumes;
 import dev.muster.manager.storage.Operations;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -75,6 +77,17 @@ class StoragePagesTest {
         managers.log.propose(changes().update(cluster.build()).build());
     }
 
+    /** The standby node has the copies that the record names. */
+    private void recordWithCopies() {
+        record();
+        var found = ReportedVolume.newBuilder();
+        if (db.hasStandby()) {
+            found.putStandby(0, db.getStandby().getVersion());
+        }
+        CopyList.old(db).forEach(old -> found.putAside(old.getAside(), old.getVersion()));
+        report("oak", found);
+    }
+
     private void record() {
         managers.log.propose(changes().create(db.build()).build());
     }
@@ -107,9 +120,12 @@ class StoragePagesTest {
 
     @Test
     void theRecordedHomeWinsOverWhatNodesReport() {
-        var oak = managers.state().node("oak").orElseThrow().toBuilder();
-        oak.getDescriptionBuilder().setTellsVolumes(true).addVolumes("db");
-        managers.log.propose(changes().update(oak.build()).build());
+        report(
+                "oak",
+                ReportedVolume.newBuilder()
+                        .setContent(ReportedVolume.Content.FILLED)
+                        .setVersion(version(0))
+                        .putStandby(0, DataVersion.getDefaultInstance()));
         record();
 
         assertThat(page("volumes")).contains("/nodes/elm", "29 min", "40 s").doesNotContain("/nodes/oak");
@@ -120,9 +136,7 @@ class StoragePagesTest {
 
     @Test
     void theDataOfAHomeThatHasJoinedAgainIsNotCalledUnused() {
-        var elm = managers.state().node("elm").orElseThrow().toBuilder();
-        elm.getDescriptionBuilder().setTellsVolumes(true).addVolumes("db");
-        managers.log.propose(changes().update(elm.build()).build());
+        FilledVolumes.on(managers.state(), "elm", Instant.EPOCH, "db").forEach(managers.log::propose);
         db.setHome("gone");
         record();
         assertThat(page("volumes/db"))
@@ -140,7 +154,7 @@ class StoragePagesTest {
     @Test
     void theCopyOfALostVolumeIsPromotedByItsTypedName() {
         db.setHome("gone").setHomeName("ash");
-        record();
+        recordWithCopies();
 
         assertThat(page("volumes"))
                 .contains("ash", "1 volume is on a node that was removed")
@@ -206,7 +220,7 @@ class StoragePagesTest {
         managers.log.propose(
                 changes().update(cluster.build()).update(elm.build()).build());
         db.setBackupDueAt(Timestamps.of(managers.now));
-        record();
+        recordWithCopies();
 
         assertThat(page(""))
                 .contains("1 failure and 1 warning", "Set a backup target…")
@@ -352,7 +366,7 @@ class StoragePagesTest {
 
     @Test
     void aFailingHomeIsLeftOnlyWithForce() {
-        record();
+        recordWithCopies();
         assertThat(page("volumes/db")).doesNotContain("Continue although");
         var elm = managers.state().node("elm").orElseThrow().toBuilder();
         elm.getDescriptionBuilder()
@@ -377,7 +391,7 @@ class StoragePagesTest {
         var copy = db.getStandby().toBuilder().setReplaced(true);
         db.clearStandby().setOldCopy(copy.setAside("second").build());
         db.addOlderCopies(copy.setAside("first").setAt(Timestamps.of(backedUp)));
-        record();
+        recordWithCopies();
         assertThat(page("volumes/db")).containsSubsequence("has an old copy", "has an old copy", "--at " + backedUp);
         post("promote-volume", Map.of("volume", "db", "name", "db", "force", "true", "at", backedUp.toString()));
         assertThat(operation().getVolumes(0).getAside()).isEqualTo("first");

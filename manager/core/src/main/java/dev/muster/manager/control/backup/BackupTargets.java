@@ -1,7 +1,6 @@
 package dev.muster.manager.control.backup;
 
 import dev.muster.api.BackupTarget;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetBackupTargetRequest;
 import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.RemoveBackupTargetRequest;
@@ -59,7 +58,7 @@ public final class BackupTargets {
     public SetBackupTargetResponse set(SetBackupTargetRequest request) {
         var address = new TargetAddress(request.getAddress());
         var read = transactions.read();
-        ControlFailure.requireLevel(read, FeatureLevel.V0_1_0, "a backup target");
+
         var known = at(address, read);
         var credentials = request.getCredentials().isEmpty()
                 ? known.getState().getVariablesMap()

@@ -1,7 +1,6 @@
 package dev.muster.manager.control.backup;
 
 import dev.muster.api.BackupTarget;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.SavedState;
 import dev.muster.api.volume.StorageFailures;
 import dev.muster.manager.control.request.Lookup;
@@ -20,9 +19,6 @@ public record StateRecords(Transactions transactions) {
     /** Records a manager's own copies, and drops the records of former managers. */
     public void saved(String nodeId, SavedState saved) {
         transactions.commit("SaveState", (state, changes) -> {
-            if (state.featureLevel() < FeatureLevel.V0_1_0) {
-                return changes;
-            }
             var all = new TreeMap<>(Lookup.cluster(state).getSavedStatesMap());
             all.keySet().retainAll(state.managers().keySet());
             var next = saved.toBuilder();

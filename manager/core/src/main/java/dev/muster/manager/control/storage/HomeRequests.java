@@ -16,7 +16,6 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DeletedVolumes;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.Fences;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.NewestCopy;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
@@ -93,9 +92,7 @@ record HomeRequests(NewOperations operations) {
     }
 
     private boolean has(Volume volume, String nodeId) {
-        return LegacyVolumes.reportsVersions(operations.state, nodeId)
-                ? found(volume, nodeId).hasVersion()
-                : operations.state.nodesWithVolume(volume.getName()).contains(nodeId);
+        return found(volume, nodeId).hasVersion();
     }
 
     private ReportedVolume found(Volume volume, String nodeId) {
@@ -132,10 +129,8 @@ record HomeRequests(NewOperations operations) {
             adopted.forEach(operations::store);
             operations.response.addWarnings("the disk of " + NodeName.of(state, nodeId)
                     + " is read-only. Repair it, or run: muster volume move " + volume.getName());
-        } else if (LegacyVolumes.reportsVersions(state, nodeId)) {
-            operations.begin(Operations.adoption(adopted, operations.random, operations.changes.at()), adopted);
         } else {
-            adopted.forEach(operations::store);
+            operations.begin(Operations.adoption(adopted, operations.random, operations.changes.at()), adopted);
         }
     }
 

@@ -161,7 +161,7 @@ record RecoveryRequests(NewOperations operations) {
         }
     }
 
-    /** What the container sees in a volume is restored with it. Earlier versions made no backups of nested volumes. */
+    /** What the container sees in a volume is restored with it. A nested volume may have no backup of that time. */
     private List<Volume> withNested(RestoreVolumeRequest request, Volume volume, VolumeGroup group) {
         var volumes = new ArrayList<>(List.of(volume));
         for (var name : CopyGap.nested(group, volume.getName())) {

@@ -116,9 +116,6 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                 || before.selections().servesPorts(id) != after.selections().servesPorts(id)) {
             own.add(id);
         }
-        if (!before.node(id).map(Node::hasVolumeList).equals(after.node(id).map(Node::hasVolumeList))) {
-            addNotRunning(after.tasksByNode(id).values());
-        }
     }
 
     /** These may expect other data in their volumes now. */

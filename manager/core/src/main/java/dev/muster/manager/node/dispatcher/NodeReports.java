@@ -7,7 +7,6 @@ import dev.muster.api.AddressReport;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ContainerAttachment;
 import dev.muster.api.CsiReport;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeHost;
@@ -152,7 +151,7 @@ final class NodeReports {
     }
 
     /**
-     * The node says which data it has. Empty if the cluster cannot store that yet.
+     * The node says which data it has. Empty if there is no such node.
      *
      * @param inSession throws if a later session may have reported since
      */
@@ -160,9 +159,7 @@ final class NodeReports {
         for (int tries = 1; ; tries++) {
             var state = states.current();
             inSession.run();
-            if (state.featureLevel() < FeatureLevel.V0_3_0) {
-                return Optional.empty();
-            }
+
             var failure = propose(new VolumeReports(state, nodeId, clock.instant()).changes(report));
             if (failure.isEmpty() || failure.get() instanceof ProposalResult.Refused) {
                 // A full state cuts the list.
@@ -223,7 +220,7 @@ final class NodeReports {
     }
 
     private static boolean announced(Node node) {
-        // A leader of an earlier version leaves the time in place when the node registers.
+        // A stored node may be ready and still have the time.
         return node.getStatus().hasAwaitedUntil() && node.getStatus().getState() != NodeState.NODE_READY;
     }
 

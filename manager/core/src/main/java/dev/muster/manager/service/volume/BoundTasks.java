@@ -2,7 +2,6 @@ package dev.muster.manager.service.volume;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reason.Code;
@@ -43,7 +42,6 @@ public final class BoundTasks {
         if (node == null
                 || node.getStatus().getState() != NodeState.NODE_DOWN
                 || node.getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN
-                || state.featureLevel() < FeatureLevel.V0_2_0
                 || !isWanted(task)) {
             return Optional.empty();
         }
@@ -90,13 +88,14 @@ public final class BoundTasks {
                 .toList();
     }
 
-    /** By its record or, if no record gives it a home, by the node's report. */
+    /** By its record or, if no record gives it a home, by the node's report. A node that has not reported may have it. */
     private boolean isOn(String name, String nodeId) {
         if (VolumeRecords.on(state, name, nodeId).isPresent()) {
             return true;
         }
         var volume = state.volumes().get(name);
-        return state.nodesWithVolume(name).contains(nodeId) && (volume == null || !VolumeRecords.hasHome(volume));
+        return (state.nodesWithVolume(name).contains(nodeId) || VolumeReports.isAwaited(state, nodeId))
+                && (volume == null || !VolumeRecords.hasHome(volume));
     }
 
     private boolean isPinned(Service service, Node node) {

@@ -1,7 +1,6 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.DataVersion;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReportedVolume;
@@ -123,8 +122,11 @@ public final class CopyList {
     /** The copy itself, or the standby copy that its node has instead: an earlier one on an older disk, or one whose end was not recorded. */
     public static Optional<StandbyCopy> existing(ClusterState state, String name, StandbyCopy copy) {
         var nodeId = copy.getNodeId();
-        if (!LegacyVolumes.reportsVersions(state, nodeId)) {
-            return state.node(nodeId).map(_ -> copy);
+        if (state.node(nodeId).isEmpty()) {
+            return Optional.empty();
+        }
+        if (VolumeReports.isAwaited(state, nodeId)) {
+            return Optional.of(copy);
         }
         var reported = state.volumeIndex().reported(name, nodeId);
         if (!copy.getAside().isEmpty()) {
@@ -175,9 +177,18 @@ public final class CopyList {
     /** The other node whose volume of that name is all that the home should have: its disk in another host, or a clone of it. */
     public static Optional<String> otherNodeWithData(ClusterState state, Volume volume) {
         if (!volume.hasVersion()) {
-            return LegacyVolumes.namesake(state, volume);
+            return namesake(state, volume);
         }
         return reportsWithData(state, volume).map(ReportedVolume::getNodeId).findFirst();
+    }
+
+    /** For a home that was lost before it could report an id: a node of its host name that has the volume. */
+    private static Optional<String> namesake(ClusterState state, Volume volume) {
+        return state.nodesCalled(volume.getHomeName()).keySet().stream()
+                .filter(id -> NodeEligibility.unreachable(state.node(volume.getHome()))
+                        && !NodeEligibility.unreachable(state.node(id)))
+                .filter(state.nodesWithVolume(volume.getName())::contains)
+                .findFirst();
     }
 
     /** A further node whose volume has the same generation as that of {@link #otherNodeWithData}. Nothing shows which is newer. */
@@ -268,9 +279,7 @@ public final class CopyList {
     /** Newest first. */
     public static List<StandbyCopy> old(VolumeOrBuilder volume) {
         return volume.hasOldCopy()
-                ? Stream.concat(
-                                Stream.of(LegacyVolumes.marked(volume, volume.getOldCopy())),
-                                volume.getOlderCopiesList().stream())
+                ? Stream.concat(Stream.of(volume.getOldCopy()), volume.getOlderCopiesList().stream())
                         .toList()
                 : List.of();
     }
@@ -296,12 +305,10 @@ public final class CopyList {
         }
     }
 
-    /** The copy, once it is set aside now. Empty if its node is of an earlier version, which chooses the directory itself. */
+    /** The copy, once it is set aside now. Empty if its node is removed. */
     public static Optional<StandbyCopy> setAside(
             ClusterState state, StandbyCopy copy, Instant now, RandomGenerator random) {
         return state.node(copy.getNodeId())
-                .filter(node ->
-                        Math.min(node.getDescription().getFeatureLevel(), state.featureLevel()) >= FeatureLevel.V0_2_0)
                 .map(_ -> copy.toBuilder()
                         .setAside(now.getEpochSecond() + "-" + Ids.create(random))
                         .setUnwantedSince(Timestamps.of(now))

@@ -1,7 +1,6 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskFence;
@@ -85,10 +84,7 @@ public final class Fences {
     }
 
     private static boolean canFence(ClusterState state, Task task) {
-        return !task.hasFence()
-                && TaskStates.holds(task)
-                && mayNotStop(state, task)
-                && state.featureLevel() >= FeatureLevel.V0_3_0;
+        return !task.hasFence() && TaskStates.holds(task) && mayNotStop(state, task);
     }
 
     public static Task confirmed(Task task, Instant now) {

@@ -154,7 +154,7 @@ public record NewestCopy(
         long least = DataCheck.of(volume.getVersion(), home) == DataCheck.OLDER
                 ? Math.max(copied, home.getGeneration() + 1)
                 : Math.max(copied, standby.isPresent() ? 1 : 0);
-        // Copies that an earlier version has made have no generation, however new they are.
+        // A copy that was made before the volume had an id has no generation, however new it is.
         boolean undated = copied == 0
                 && (backup.isPresent()
                         || standby.filter(CopyList.recorded(state, volume)::contains)

@@ -49,9 +49,7 @@ public record RecordedHome(ClusterState state, List<Volume> records) {
         var apart = apart();
         for (var volume : records) {
             var found = VolumeState.of(state, volume);
-            if (found.isOutOfReach()
-                    || (found instanceof VolumeState.Wrong && apart.isPresent())
-                    || LegacyVolumes.isDowngraded(state, volume)) {
+            if (found.isOutOfReach() || (found instanceof VolumeState.Wrong && apart.isPresent())) {
                 return VolumeAdvice.of(state, volume).map(VolumeAdvice::reason);
             }
             if (found instanceof VolumeState.Unconfirmed(var nodeId) && !nodeId.equals(volume.getHome())) {

@@ -109,7 +109,7 @@ public final class SlotVolumes {
         var expected = new TreeMap<String, DataVersion>();
         for (var name : owned(state, task)) {
             VolumeRecords.on(state, name, task.getNodeId())
-                    .filter(volume -> LegacyVolumes.isChecked(state, volume))
+                    .filter(VolumeRecords::mustExist)
                     .ifPresent(volume -> expected.put(name, volume.getVersion()));
         }
         return expected;

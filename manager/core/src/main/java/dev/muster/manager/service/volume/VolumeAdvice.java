@@ -97,8 +97,18 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                 .flatMap(name -> VolumeRecords.on(state, name, nodeId).stream())
                 .filter(VolumeRecords::hasHome)
                 .min(Comparator.comparing(Volume::getImplicit))
-                .orElseGet(() -> LegacyVolumes.unrecorded(state, names.getFirst(), nodeId));
+                .orElseGet(() -> unrecorded(state, names.getFirst(), nodeId));
         return new WaysOut(state, volume).lost(state.node(nodeId).isEmpty());
+    }
+
+    /** Stands for the record of a volume whose node went down before it got one. */
+    private static Volume unrecorded(ClusterState state, String name, String nodeId) {
+        return Volume.newBuilder()
+                .setId(name)
+                .setName(name)
+                .setHome(nodeId)
+                .setHomeName(NodeName.of(state, nodeId))
+                .build();
     }
 
     /** The cause and all ways, as clauses. */

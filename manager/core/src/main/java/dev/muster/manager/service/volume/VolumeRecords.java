@@ -51,6 +51,12 @@ public final class VolumeRecords {
         return !volume.getHome().isEmpty();
     }
 
+    /** Whether the home is known to have had the volume, so that its absence is a fault. A new record may be ahead of the home's report. */
+    static boolean mustExist(Volume volume) {
+        return volume.hasVersion()
+                || (volume.getReportedGeneration() > 0 && volume.getReportedGeneration() == volume.getGeneration());
+    }
+
     /** Whether it has data, or is about to get some. The record of deleted data only lists its copies. */
     static boolean binds(Volume volume) {
         return hasHome(volume) || !volume.getHeldBy().isEmpty();

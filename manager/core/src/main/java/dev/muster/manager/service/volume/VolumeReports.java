@@ -2,7 +2,6 @@ package dev.muster.manager.service.volume;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.DataVersion;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -30,12 +29,15 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
     private static final int MAX_ASIDE = 200;
     private static final int MAX_ERROR = 300;
 
-    /** For a node that registers with this description: if it has been away, it may have another disk now. */
+    /** Whether the node has yet to send its first list. Until then it may have any volume: its silence proves nothing. */
+    public static boolean isAwaited(ClusterState state, String nodeId) {
+        return state.node(nodeId).filter(node -> !node.hasVolumeList()).isPresent();
+    }
+
+    /** For a node that registers: if it has been away, it may have another disk now. */
     public static Node.Builder registered(Node node) {
         var next = node.toBuilder();
-        if (node.getDescription().getFeatureLevel() < FeatureLevel.V0_3_0) {
-            next.clearVolumeList();
-        } else if (node.hasVolumeList() && node.getStatus().getState() != NodeState.NODE_READY) {
+        if (node.hasVolumeList() && node.getStatus().getState() != NodeState.NODE_READY) {
             next.getVolumeListBuilder().setOutdated(true);
         }
         return next;

@@ -52,10 +52,10 @@ public sealed interface VolumeState {
     }
 
     private static VolumeState reported(ClusterState state, Volume volume, Node home) {
-        if (LegacyVolumes.isDowngraded(state, volume)) {
-            return new Wrong(DataCheck.UNREADABLE, unreadable("it runs an earlier version of Muster again"));
+        if (!home.hasVolumeList()) {
+            return new Unconfirmed(home.getId());
         }
-        if (!LegacyVolumes.isChecked(state, volume)) {
+        if (!VolumeRecords.mustExist(volume)) {
             return new Available();
         }
         var list = home.getVolumeList();
@@ -83,13 +83,14 @@ public sealed interface VolumeState {
 
     /** Whether the node is about to report its volumes, or to count as down. */
     static boolean isUnheard(ClusterState state, String nodeId) {
-        var node = state.node(nodeId).orElse(Node.getDefaultInstance());
+        var node = state.node(nodeId).orElse(null);
+        if (node == null) {
+            return false;
+        }
         var status = node.getStatus().getState();
-        return node.hasVolumeList()
-                && (status == NodeState.NODE_UNKNOWN
-                        || (status == NodeState.NODE_READY
-                                && node.getVolumeList().getOutdated()
-                                && !FailingNodes.cannotReport(state, nodeId)));
+        boolean owesList = !node.hasVolumeList() || node.getVolumeList().getOutdated();
+        return status == NodeState.NODE_UNKNOWN
+                || (status == NodeState.NODE_READY && owesList && !FailingNodes.cannotReport(state, nodeId));
     }
 
     /** Whether its tasks cannot work until the home recovers, or a user decides. */

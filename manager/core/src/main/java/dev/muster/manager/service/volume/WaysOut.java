@@ -42,7 +42,8 @@ final class WaysOut {
         if (isOnOtherNode()) {
             return advice(cause);
         }
-        boolean hadData = !LegacyVolumes.isChecked(state, volume)
+        boolean hadData = !VolumeRecords.mustExist(volume)
+                || VolumeReports.isAwaited(state, volume.getHome())
                 || DataCheck.of(volume.getVersion(), state.volumeIndex().reported(volume.getName(), volume.getHome()))
                         == DataCheck.OK;
         var back = removed ? "join a host with its disk" : "start " + home + (hadData ? "" : " with the right disk");
@@ -120,9 +121,7 @@ final class WaysOut {
         } else {
             boolean newer = newest.isNewerThanHome();
             var list = state.node(volume.getHome()).orElseThrow().getVolumeList();
-            if (LegacyVolumes.isDowngraded(state, volume)) {
-                repair(volume.getHome(), "upgrade " + home + ", which then checks whether its disk is older too");
-            } else if (list.getReadOnly()) {
+            if (list.getReadOnly()) {
                 repair(volume.getHome(), "repair the disk of " + home + ", which is read-only");
             } else if (newer) {
                 repair(

@@ -18,22 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param byHostname nodes by the {@link #caseKey} of their hostnames
  * @param byAddress nodes by the address at which others reach them
  * @param byIp the same by number, for IPv4 addresses
- * @param byVolume ids of the nodes that report only names, by their volumes with content
  */
 public record NodeIndex(
         PersistentMap<String, Node> managers,
         Index<String, Node> byNetwork,
         Index<String, Node> byHostname,
         Index<String, Node> byAddress,
-        Index<Long, Node> byIp,
-        Index<String, String> byVolume) {
+        Index<Long, Node> byIp) {
     static final NodeIndex EMPTY = new NodeIndex(
             PersistentMap.ofTexts(),
             Index.ofTexts(),
             Index.ofTexts(),
             Index.ofTexts(),
-            Index.rankedBy(Long::longValue),
-            Index.ofTexts());
+            Index.rankedBy(Long::longValue));
 
     /** The index after a node was created ({@code before} null), changed, or deleted ({@code after} null). */
     NodeIndex with(String id, @Nullable Node before, @Nullable Node after) {
@@ -42,32 +39,13 @@ public record NodeIndex(
                 byNetwork.withAll(id, networks(before), networks(after), after),
                 byHostname.with(id, hostname(before), hostname(after), after),
                 byAddress.with(id, address(before), address(after), after),
-                byIp.with(id, ip(before), ip(after), after),
-                sameVolumes(before, after)
-                        ? byVolume
-                        : byVolume.withAll(id, volumes(before), volumes(after), after == null ? null : id));
+                byIp.with(id, ip(before), ip(after), after));
     }
 
     public Optional<Node> firstIn(Subnet subnet) {
         return byIp.entries().subMap(subnet.first(), subnet.last() + 1).values().stream()
                 .findFirst()
                 .map(nodes -> nodes.get(nodes.firstKey()));
-    }
-
-    /** Nodes change often, and each may have thousands of volumes. */
-    private static boolean sameVolumes(@Nullable Node before, @Nullable Node after) {
-        return before != null
-                && after != null
-                && before.hasVolumeList() == after.hasVolumeList()
-                && before.getDescription()
-                        .getVolumesList()
-                        .equals(after.getDescription().getVolumesList());
-    }
-
-    private static Set<String> volumes(@Nullable Node node) {
-        return node == null || node.hasVolumeList() || node.getDescription().getVolumesCount() == 0
-                ? Set.of()
-                : new TreeSet<>(node.getDescription().getVolumesList());
     }
 
     private static Set<String> networks(@Nullable Node node) {

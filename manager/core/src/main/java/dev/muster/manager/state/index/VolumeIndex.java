@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -106,15 +105,8 @@ public final class VolumeIndex {
         return reports.duplicated().keySet().stream().flatMap(key -> reports.byData().at(key).values().stream());
     }
 
-    public Set<String> nodesWithContent(String name, NodeIndex onlyNames) {
-        var others = onlyNames.byVolume().at(name).keySet();
-        var nodes = reports.withContent().at(name).keySet();
-        if (nodes.isEmpty() || others.isEmpty()) {
-            return nodes.isEmpty() ? others : nodes;
-        }
-        var all = new TreeSet<>(nodes);
-        all.addAll(others);
-        return all;
+    public Set<String> nodesWithContent(String name) {
+        return reports.withContent().at(name).keySet();
     }
 
     VolumeIndex with(ObjectKey key, @Nullable Message before, @Nullable Message after) {

@@ -1,6 +1,5 @@
 package dev.muster.manager.storage.failover;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -37,7 +36,6 @@ public record Witnesses(Node home, Optional<Node> standby, List<Node> managers, 
                 .filter(node -> !NodeEligibility.isDown(Optional.of(node)));
         Predicate<Node> isReady = node -> node.getStatus().getState() == NodeState.NODE_READY;
         Predicate<Node> canWitness = node -> !node.getId().equals(home.getId())
-                && node.getDescription().getFeatureLevel() >= FeatureLevel.V0_3_0
                 && !node.getStatus().getAddress().isEmpty();
         var preferred = Stream.concat(state.node(standbyNode).filter(isReady).stream(), present.stream())
                 .toList();

@@ -9,7 +9,6 @@ import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
@@ -144,9 +143,7 @@ final class RecordOwners {
             return;
         }
         var volume = next.get();
-        if (!LegacyVolumes.reportsVersions(state, nodeId)) {
-            records.put(volume.build());
-        } else if (claims.merge(name, 1, Integer::sum) <= MAX_OF_ONE_NAME) {
+        if (claims.merge(name, 1, Integer::sum) <= MAX_OF_ONE_NAME) {
             owner.record(state, name)
                     .flatMap(other -> records.get(other.getId()))
                     .ifPresent(other -> leave(other, owner, volume));
@@ -194,12 +191,9 @@ final class RecordOwners {
     /** Empty until the volume has files. A deleted volume's record is used again at once, since it lists the copies. */
     private Optional<Volume.Builder> created(String id, String name, String nodeId) {
         var deleted = records.get(id).filter(volume -> !volume.getImplicit());
-        boolean filled = state.volumeIndex().reported(name, nodeId).getContent() == ReportedVolume.Content.FILLED
-                || (deleted.isPresent()
-                        && state.volumeIndex().reported(name, nodeId).getContent() == ReportedVolume.Content.EMPTY)
-                || (deleted.isPresent()
-                        && !LegacyVolumes.reportsVersions(state, nodeId)
-                        && state.nodesWithVolume(name).contains(nodeId));
+        var content = state.volumeIndex().reported(name, nodeId).getContent();
+        boolean filled = content == ReportedVolume.Content.FILLED
+                || (deleted.isPresent() && content == ReportedVolume.Content.EMPTY);
         if (!filled || records.isBusy(id) || state.node(nodeId).isEmpty() || VolumeState.isUnheard(state, nodeId)) {
             return Optional.empty();
         }

@@ -1,7 +1,6 @@
 package dev.muster.manager.storage.loop;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -90,10 +89,8 @@ final class RecordPolicies {
         var since = volume.hasPolicy() ? volume.getPolicy().getSince() : Timestamps.of(now);
         if (wanted.isPresent()) {
             next.setPolicy(wanted.get().toBuilder().setSince(since)).clearFormerKeep();
-        } else if (state.featureLevel() >= FeatureLevel.V0_3_0) {
-            next.clearPolicy().putAllFormerKeep(volume.getPolicy().getKeepMap());
         } else {
-            next.clearPolicy();
+            next.clearPolicy().putAllFormerKeep(volume.getPolicy().getKeepMap());
         }
         return next.build();
     }

@@ -1,8 +1,6 @@
 package dev.muster.manager.storage.loop;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
-import dev.muster.api.Node;
 import dev.muster.api.ReportedVolume;
 import dev.muster.api.Task;
 import dev.muster.api.Volume;
@@ -10,7 +8,6 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -38,9 +35,7 @@ final class RecordReconciler implements ControlLoop {
 
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
-        if (state.featureLevel() < FeatureLevel.V0_1_0) {
-            return Decision.NOTHING;
-        }
+
         boolean all = touched.everything();
         var records = new RecordChanges(state, now, name());
         var policies = new RecordPolicies(state, now, records);
@@ -63,7 +58,7 @@ final class RecordReconciler implements ControlLoop {
         services.forEach(id -> state.service(id).ifPresent(policies::adopt));
         var changeSets = new ArrayList<>(records.changeSets());
         for (var nodeId : all ? state.volumeIndex().reporters() : touched.ids(Kind.KIND_NODE)) {
-            if (!LegacyVolumes.willReportVersions(state, state.node(nodeId).orElse(Node.getDefaultInstance()))) {
+            if (state.node(nodeId).isEmpty()) {
                 state.volumeIndex()
                         .reportedBy(nodeId)
                         .values()
@@ -125,8 +120,6 @@ final class RecordReconciler implements ControlLoop {
         var found = state.volumeIndex().reported(volume.getName(), volume.getHome());
         if (volume.getImplicit()) {
             reviewImplicit(state, volume, found, now);
-        } else if (!LegacyVolumes.reportsVersions(state, volume.getHome())) {
-            LegacyVolumes.follow(state, volume);
         }
         if (VolumeRecords.hasHome(volume)
                 || volume.hasPolicy()

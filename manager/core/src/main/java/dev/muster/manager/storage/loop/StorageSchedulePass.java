@@ -17,7 +17,6 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DataGenerations;
-import dev.muster.manager.service.volume.LegacyVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -138,7 +137,6 @@ final class StorageSchedulePass {
     /** A standby copy needs a clone on the home's disk, which a backup may do without. */
     private boolean canCopy(StorageOperation.Type type, Volume volume) {
         if (!volume.hasVersion()
-                && LegacyVolumes.reportsVersions(state, volume.getHome())
                 && !reached(Timestamps.instant(volume.getHomedAt()).plus(ID_AWAITED))) {
             return false;
         }
@@ -370,7 +368,6 @@ final class StorageSchedulePass {
         }
         saved.stream()
                 .filter(volume -> Operations.obstacle(state, volume.getHome()).isEmpty())
-                .filter(volume -> LegacyVolumes.mayPrune(state, volume.getHome(), saved))
                 .max(Comparator.comparing(volume ->
                         Timestamps.instant(volume.getBackupsList().getLast().getAt())))
                 .ifPresent(newest -> begin(

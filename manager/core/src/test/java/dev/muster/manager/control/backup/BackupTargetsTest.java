@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.CreateSecretRequest;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetBackupTargetRequest;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.RemoveBackupTargetRequest;
@@ -139,9 +138,7 @@ class BackupTargetsTest {
                 .hasMessageStartingWith("wrong password");
         assertThatThrownBy(() -> set(at("/b").setPasswords(passwords.setState("v"))))
                 .hasMessageContaining("must differ");
-        assertThatThrownBy(() ->
-                        targets(new ControlFixture(FeatureLevel.DEV_BUILD_2)).set(at("/c").build()))
-                .hasMessageContaining("feature level 11");
+
         assertThat(created).hasSize(1);
 
         assertThat(set(at("/b").setPasswords(passwords.setState("s"))).hasPasswords())

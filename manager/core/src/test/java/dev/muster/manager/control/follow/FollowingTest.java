@@ -31,10 +31,12 @@ import dev.muster.manager.control.loop.Follower;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.loop.SteppedJob;
+import dev.muster.manager.storage.FilledVolumes;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -135,9 +137,8 @@ class FollowingTest {
         var file = "{services: {web: {image: web, volumes: ['data:/data']}}, volumes: {data: {labels: {%s}}}}";
         server.commit(FILE, file.formatted("muster.backup: '@daily'"));
         follow(source());
-        var node = cluster.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
-        node.getDescriptionBuilder().addVolumes("shop_data");
-        cluster.change(changes -> changes.update(node.build()));
+        FilledVolumes.on(cluster.state(), ControlFixture.WORKER, Instant.EPOCH, "shop_data")
+                .forEach(cluster.log::propose);
 
         server.commit(FILE, file.formatted(""));
         after(60);

@@ -7,6 +7,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Volume;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterStateBuilder;
+import dev.muster.manager.storage.FilledVolumes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +27,8 @@ class RecoveryRequestsTest {
         var state = new ClusterStateBuilder()
                 .put(node("home", home))
                 .put(node("standby", standby))
-                .put(volume.build());
+                .put(volume.build())
+                .put(FilledVolumes.standbyCopy(volume));
 
         assertThat(RecoveryRequests.undecided(state.build())
                         .map(text -> text.substring(0, text.indexOf(',')))

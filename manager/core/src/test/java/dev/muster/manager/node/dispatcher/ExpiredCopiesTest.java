@@ -20,7 +20,9 @@ class ExpiredCopiesTest {
     @Test
     void onlyTheCopiesOfVolumesWithoutAWorkingHomeAreNeeded() {
         var session = fixture.agent("node1").session;
-        fixture.agent("node2");
+        var home = fixture.agent("node2").session;
+        var _ = fixture.dispatcher.reportVolumes(
+                "node2", home.id(), VolumeReport.newBuilder().setWhole(true).build());
         fixture.cluster.node("node3", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
         record("moved", "node2");
         record("down", "node3");
@@ -30,6 +32,18 @@ class ExpiredCopiesTest {
         var answer = fixture.dispatcher.reportVolumes("node1", session.id(), report.build());
 
         assertThat(answer.getNeededList()).containsExactly("down", "removed");
+    }
+
+    @Test
+    void aCopyIsNeededUntilItsHomeHasReported() {
+        var session = fixture.agent("node1").session;
+        fixture.agent("node2");
+        record("db", "node2");
+        var report = VolumeReport.newBuilder().addExpired("db").build();
+
+        var answer = fixture.dispatcher.reportVolumes("node1", session.id(), report);
+
+        assertThat(answer.getNeededList()).containsExactly("db");
     }
 
     @Test

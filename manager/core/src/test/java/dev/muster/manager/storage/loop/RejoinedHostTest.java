@@ -9,9 +9,12 @@ import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.ListStorageRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.Volume;
+import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.storage.BackupStatus;
@@ -31,11 +34,13 @@ class RejoinedHostTest {
 
     private final StorageCluster cluster = new StorageCluster(1);
     private String home = "";
+    private Map<String, ReportedVolume> disk = Map.of();
 
     private void lose(Map<String, String> labelsOfData, Map<String, String> labelsOfFiles) {
         cluster.deploy(mounting(mounting(replicated("db", 1), "data", labelsOfData), "files", labelsOfFiles));
         cluster.succeed();
         home = cluster.task("db").getNodeId();
+        disk = cluster.state().volumeIndex().reportedBy(home);
         cluster.simulation.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(Duration.ofSeconds(1));
     }
@@ -46,8 +51,13 @@ class RejoinedHostTest {
 
     private void joinAgain(List<String> volumes) {
         var again = Specs.node("again");
-        again.getDescriptionBuilder().setHostname(home).addAllVolumes(volumes);
+        again.getDescriptionBuilder().setHostname(home);
         cluster.simulation.put(again.build());
+        var report = VolumeReport.newBuilder().setWhole(true);
+        volumes.forEach(name -> report.addVolumes(disk.get(name)));
+        new VolumeReports(cluster.state(), "again", cluster.simulation.now())
+                .changes(report.build())
+                .forEach(cluster.simulation::commit);
         cluster.run(Duration.ofSeconds(1));
     }
 
@@ -92,6 +102,16 @@ class RejoinedHostTest {
         assertThat(cluster.task("db").getNodeId()).isEqualTo("again");
         assertThat(cluster.state().volumes().keySet()).noneMatch(id -> id.contains("@"));
         assertThat(cluster.volume("data").hasStandby()).isTrue();
+    }
+
+    @Test
+    void itsHostNameCountsIfTheRecordHasNoId() {
+        lose(COPIED, Map.of());
+        joinAgain();
+
+        var withoutId = cluster.volume("data").toBuilder().clearVersion().build();
+
+        assertThat(VolumeAdvice.rejoined(cluster.state(), withoutId)).contains("again");
     }
 
     /** The loops run in any order. Such a record would hide the home from the task's replacement. */
@@ -145,7 +165,7 @@ class RejoinedHostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aVolumeWithoutARecordIsAdoptedToo(boolean taskIsKept) {
+    void aVolumeWithoutCopiesIsAdoptedToo(boolean taskIsKept) {
         lose(Map.of(), Map.of());
         if (!taskIsKept) {
             cluster.simulation.replace(

@@ -45,10 +45,7 @@ public record VolumeSize(String sentence, List<Fact> facts) {
                         + " A task that has ended counts until it is removed from the task history.";
     }
 
-    /** A node of an earlier version tells only the ids. */
     private static String users(NodeVolume volume) {
-        return volume.getUsersCount() > 0
-                ? Words.list(volume.getUsersList())
-                : Words.count(volume.getTasksCount(), "task or container", "tasks or containers");
+        return volume.getUsersCount() > 0 ? Words.list(volume.getUsersList()) : "no task or container";
     }
 }

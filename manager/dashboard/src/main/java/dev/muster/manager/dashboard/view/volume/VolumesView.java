@@ -4,7 +4,6 @@ import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
-import dev.muster.api.ReportedVolume;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -94,12 +93,9 @@ public record VolumesView(
 
     /** With repetitions. The description of a node has only the first of its names. */
     public static Stream<String> namesWithContent(ClusterState state) {
-        return state.nodes().values().stream()
-                .flatMap(node -> Stream.concat(
-                        node.getDescription().getVolumesList().stream(),
-                        state.volumeIndex().reportedBy(node.getId()).values().stream()
-                                .filter(found -> found.getContent() == ReportedVolume.Content.FILLED)
-                                .map(ReportedVolume::getName)));
+        return state.nodes().keySet().stream()
+                .flatMap(id -> state.volumeIndex().reportedBy(id).keySet().stream()
+                        .filter(name -> state.nodesWithVolume(name).contains(id)));
     }
 
     private static String hosts(Row row) {

@@ -25,6 +25,7 @@ import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.storage.BackupStatus;
+import dev.muster.manager.storage.FilledVolumes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -197,6 +198,7 @@ class StackViewTest {
                 .setAt(Timestamps.of(cluster.now().minusSeconds(40)));
         volume.addBackupsBuilder().setAt(Timestamps.of(cluster.now().minusSeconds(1800)));
         cluster.put(volume.build());
+        cluster.put(FilledVolumes.standbyCopy(volume));
         assertThat(losses()).as("a backup needs its target").containsExactly("40 s of writes", "Everything");
 
         cluster.replace(cluster.state().cluster().orElseThrow().toBuilder()
@@ -247,6 +249,7 @@ class StackViewTest {
                 .setNodeId(volume.getHome().equals("node1") ? "node2" : "node1")
                 .setAt(Timestamps.of(cluster.now().minusSeconds(40)));
         cluster.put(volume.build());
+        cluster.put(FilledVolumes.standbyCopy(volume));
 
         var data = view().data().getFirst();
         assertThat(data.nodeFails().copy()).endsWith(". That copy is 40 s old, and no longer updated.");

@@ -29,6 +29,7 @@ import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.storage.FailoverCluster;
+import dev.muster.manager.storage.FilledVolumes;
 import dev.muster.stack.convert.Namespace;
 import java.time.Duration;
 import java.util.Map;
@@ -228,10 +229,7 @@ class HeadlineTest {
                         .sentence())
                 .isEqualTo("data-2 is on " + home + ".");
 
-        cluster.node(home, node -> {
-            node.getDescriptionBuilder().setTellsVolumes(true).addVolumes("data-2");
-            return node;
-        });
+        FilledVolumes.on(cluster.state(), home, cluster.now(), "data-2").forEach(cluster::commit);
         assertThat(overview().summary().more()).endsWith("If " + home + " fails, web stops: its volume is there.");
         assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow(), cluster.now())
                         .button())
