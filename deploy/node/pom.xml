@@ -41,6 +41,13 @@
             <artifactId>slf4j-jdk14</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <!-- Stored states for the tests of conversions. -->
+        <dependency>
+            <groupId>dev.muster</groupId>
+            <artifactId>muster-manager-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -56,7 +56,7 @@ class ServiceListTest {
     @CsvSource(delimiter = '|', textBlock = """
         UPDATING                                                | ANY        | RUNNING PREPARING | 1/1 (updating)
         UPDATING                                                | ANY        | RUNNING PENDING   | 1/1 (update waiting)
-        UPDATING message: "update in progress; it waits for db" | ANY        | RUNNING           | 1/1 (update waiting)
+        UPDATING reason { code: WAITS_FOR_SERVICE }             | ANY        | RUNNING           | 1/1 (update waiting)
         ROLLBACK_STARTED                                        | ANY        | FAILED PREPARING  | 0/1 (rolling back)
         ROLLBACK_STARTED                                        | ANY        | RUNNING PENDING   | 1/1 (rollback waiting)
         ROLLBACK_COMPLETED                                      | ANY        | FAILED RUNNING    | 1/1
@@ -86,7 +86,8 @@ class ServiceListTest {
     void lsMarksTheOldTasksThatACompletedUpdateHasLeft() {
         daemon.on(ControlCalls.listServices(), """
             services { id: 'a' revision: 2
-              update_status { state: COMPLETED completed_at {} message: 'update completed; 1 task has failed' } }
+              update_status { state: COMPLETED completed_at {} message: 'update completed; 1 task has failed'
+                reason { code: SOME_TASKS_FAILED } } }
             counts { key: 'a' value { desired: 2 running: 2 } }
             """);
         daemon.on(ControlCalls.listTasks(), """

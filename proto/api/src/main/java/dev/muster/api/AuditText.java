@@ -50,14 +50,14 @@ public final class AuditText {
         return entry.getResult().isEmpty() ? "done" : entry.getResult();
     }
 
-    /** The names by which a filter finds the entry's actor. Earlier versions called the managers "cluster" here. */
+    /** The names by which a filter finds the entry's actor. Entries of this action name the managers in either way. */
     public static List<String> actorNames(AuditEntry entry) {
         return entry.getAction().equals("EndStorageOperation")
                 ? List.of("muster", "cluster")
                 : List.of(entry.getActor().getName());
     }
 
-    /** The names by which a filter finds the entry's action. Earlier versions called a refused deploy "Deploy". */
+    /** The names by which a filter finds the entry's action. The entry of a refused deploy can have either name. */
     public static List<String> actionNames(AuditEntry entry) {
         var deploy = List.of("ApplyStack", "Deploy");
         return deploy.contains(entry.getAction()) ? deploy : List.of(entry.getAction());

@@ -34,23 +34,20 @@ public record Explained(Reason reason, String text) {
     }
 
     public static Explained of(UpdateStatus status) {
-        return status.hasReason()
-                ? new Explained(status.getReason(), status.getMessage())
-                : LegacyReasons.ofUpdate(status.getState(), status.getMessage());
+        return new Explained(status.getReason(), status.getMessage());
     }
 
     /** Why the managers have rolled back by themselves. */
     public static Explained ofRollback(UpdateStatus status) {
-        return status.hasRollbackReason()
-                ? new Explained(status.getRollbackReason(), status.getRollbackCause())
-                : LegacyReasons.ofUpdate(UpdateStatus.State.PAUSED, status.getRollbackCause());
+        return ofError(status.getRollbackReason(), status.getRollbackCause());
     }
 
+    /** An error without a code counts as {@code OTHER}, whatever its text says. */
     private static Explained ofError(Reason reason, String text) {
         if (text.isEmpty()) {
             return NONE;
         }
-        return reason.getCode() == Code.NONE ? LegacyReasons.ofError(text) : new Explained(reason, text);
+        return reason.getCode() == Code.NONE ? of(Code.OTHER, text) : new Explained(reason, text);
     }
 
     public Code code() {

@@ -1,6 +1,8 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.ContainerStatus;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.TaskState;
@@ -75,9 +77,9 @@ record StandaloneState(
     }
 
     private StandaloneState ended(ContainerExit exit, String error, Duration ran, boolean again, Instant now) {
-        var status = TaskStatus.newBuilder()
+        var status = Explained.of(Code.OTHER, error)
+                .into(TaskStatus.newBuilder())
                 .setState(error.isEmpty() ? TaskState.TASK_COMPLETE : TaskState.TASK_REJECTED)
-                .setErr(error)
                 .setTimestamp(Timestamps.of(exit.exitedAt().equals(Instant.EPOCH) ? now : exit.exitedAt()))
                 .setContainer(ContainerStatus.newBuilder()
                         .setExitCode(exit.exitCode())

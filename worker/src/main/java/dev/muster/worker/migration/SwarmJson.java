@@ -2,15 +2,20 @@ package dev.muster.worker.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Timestamp;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.text.LetterCase;
 import java.time.Instant;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads the JSON of a swarm's objects. Pure. */
 public final class SwarmJson {
+    private static final Pattern EXIT = Pattern.compile("task: non-zero exit \\((-?\\d+)\\)");
+
     /** In these maps a key means something even if its value is empty. */
     private static final Set<String> MAPS = Set.of("Labels", "Options", "DriverOpts", "Sysctls");
 
@@ -53,17 +58,28 @@ public final class SwarmJson {
                 .setJobIteration(json.at("/JobIteration/Index").asLong());
         task.getMetaBuilder().setCreatedAt(time(json.path("CreatedAt")));
         var status = json.path("Status");
-        task.getStatusBuilder()
+        error(status.path("Err").asText())
+                .into(task.getStatusBuilder())
                 .setState(state(status.path("State")))
                 .setTimestamp(time(status.path("Timestamp")))
-                .setMessage(status.path("Message").asText())
-                .setErr(status.path("Err").asText());
+                .setMessage(status.path("Message").asText());
         if (status.hasNonNull("ContainerStatus")) {
             task.getStatusBuilder()
                     .getContainerBuilder()
                     .setExitCode(status.at("/ContainerStatus/ExitCode").asInt());
         }
         return task.build();
+    }
+
+    /** Swarm has no codes, so its words for the end of a container are read. */
+    private static Explained error(String text) {
+        var exit = EXIT.matcher(text);
+        if (!exit.lookingAt()) {
+            return Explained.of(Code.OTHER, text);
+        }
+        return text.endsWith("unhealthy container")
+                ? Explained.of(Code.UNHEALTHY, text)
+                : Explained.of(Code.EXITED, exit.group(1), text);
     }
 
     public static Timestamp time(JsonNode json) {

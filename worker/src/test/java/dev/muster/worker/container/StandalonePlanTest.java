@@ -3,6 +3,7 @@ package dev.muster.worker.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ContainerStatus;
+import dev.muster.api.Reason;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.TaskState;
@@ -79,6 +80,7 @@ class StandalonePlanTest {
                 .isEqualTo(TaskStatus.newBuilder()
                         .setState(TaskState.TASK_REJECTED)
                         .setErr("no such file")
+                        .setReason(Reason.newBuilder().setCode(Reason.Code.OTHER))
                         .setTimestamp(Timestamps.of(NOW))
                         .setContainer(ContainerStatus.newBuilder().setExitCode(128))
                         .build());

@@ -144,9 +144,7 @@ final class Convergence {
                         ? Optional.of(new View.End.Failed(
                                 "service rolled back" + rollbackCause + "\nSee `muster service ps --no-trunc "
                                         + service.getSpec().getAnnotations().getName() + "`.",
-                                Optional.of(Explained.ofRollback(status.toBuilder()
-                                                .setRollbackCause(rollbackCause)
-                                                .build()))
+                                Optional.of(Explained.ofRollback(status))
                                         .filter(cause -> cause.is(Code.TASK_FAILED))
                                         .map(Explained::subject)))
                         : Optional.empty();

@@ -3,9 +3,11 @@ package dev.muster.cli.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
+import dev.muster.api.Explained;
 import dev.muster.api.GlobalJobMode;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.JobStatus;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.Service;
@@ -195,7 +197,10 @@ class ConvergenceTest {
     void anUpdateThatWasRolledBackIsAFailureButNotOfALaterDeploy() {
         Task running = task(1, TaskState.TASK_RUNNING);
         observe(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "termination of task t9"), 0, running);
-        Service back = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
+        var completed = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed").toBuilder();
+        var cause = Explained.of(Code.TASK_FAILED, "t9", "termination of task t9");
+        completed.getUpdateStatusBuilder().setRollbackCause(cause.text()).setRollbackReason(cause.reason());
+        Service back = completed.build();
         assertThat(observe(back, 1, running).end()).get().isInstanceOfSatisfying(End.Failed.class, failed -> {
             assertThat(failed.message()).startsWith("service rolled back: termination of task t9");
             assertThat(failed.task()).contains("t9");

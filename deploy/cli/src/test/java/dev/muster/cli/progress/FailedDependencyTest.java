@@ -31,7 +31,8 @@ class FailedDependencyTest {
             "app",
             "dependencies { service: \"migrate\" condition: COMPLETED }",
             "",
-            "desired_state: TASK_RUNNING status { state: TASK_PENDING err: \"waits for migrate to complete\" }");
+            "desired_state: TASK_RUNNING status { state: TASK_PENDING err: \"waits for migrate to complete\""
+                    + " reason { code: WAITS_FOR_SERVICE subjects: 'migrate' } }");
 
     private static ServiceProgress migration(boolean unchanged) {
         var course = new ServiceProgress("migrate", unchanged);

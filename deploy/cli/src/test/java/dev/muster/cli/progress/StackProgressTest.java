@@ -88,7 +88,8 @@ class StackProgressTest {
     @Test
     void saysOnlyOnceThatPreStartHasNotStarted() {
         String task =
-                "id: 'w' slot: 1 desired_state: TASK_RUNNING status { state: TASK_PENDING err: 'waits for pre_start' }";
+                "id: 'w' slot: 1 desired_state: TASK_RUNNING status { state: TASK_PENDING err: 'waits for pre_start'"
+                        + " reason { code: WAITS_FOR_PRE_START } }";
         observe(web, snapshot("pre_start { state: DUE }", task), 0);
         assertThat(lines()).first().isEqualTo("s_web: pre_start step 1 has not started");
     }

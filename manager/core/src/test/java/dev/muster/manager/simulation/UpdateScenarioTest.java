@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Availability;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import java.time.Duration;
@@ -140,44 +139,6 @@ class UpdateScenarioTest {
         web.updateTo("v2");
         assertThat(web.images()).hasSize(30).containsOnly("v2");
         assertThat(versions).as("by its user, at the beginning, at the end").hasSizeLessThanOrEqualTo(3);
-        assertThat(cluster.service("web").getUpdateProgress().getSlotsList()).isEmpty();
-    }
-
-    @Test
-    void anUpdateGoesOnThatManagersOfAnEarlierVersionBegan() {
-        web.create(3, Specs.update(1, Duration.ofSeconds(10)));
-        cluster.trace().restart(cluster.now());
-        var start = cluster.now();
-        cluster.update("web", spec -> Specs.image(spec, "v2"));
-        cluster.run(Duration.ofSeconds(13));
-        // They listed the slots in the service: the first is in its delay, the second under way.
-        var ran = Timestamps.of(start.plusSeconds(2));
-        var service = cluster.service("web").toBuilder();
-        service.getUpdateProgressBuilder().clearRun().setSlotsDone(1);
-        for (var task : cluster.tasks("web")) {
-            if (task.getRevision() == 2) {
-                cluster.replace(task.toBuilder().clearUpdate().build());
-                var slot = service.getUpdateProgressBuilder()
-                        .addSlotsBuilder()
-                        .setSlot(task.getSlot())
-                        .setTaskId(task.getId());
-                if (task.getSlot() == 1) {
-                    slot.setRunningSince(ran).setFinishedAt(ran);
-                }
-            }
-        }
-        cluster.replace(service.build());
-        cluster.run(Web.LONG);
-        assertThat(cluster.trace().text()).endsWith("""
-             13 s  web.2b to be running
-             14 s  web.2b is running
-             24 s  web.3b created, to be ready
-             24 s  web.3a to be shutdown
-             25 s  web.3a is shutdown
-             25 s  web.3b to be running
-             26 s  web.3b is running
-             37 s  web completed: update completed
-            """);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard;
 
-import dev.muster.api.LegacyReasons;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogPlace;
@@ -165,8 +164,7 @@ final class LogLines {
     private static void warn(ServiceLogsResponse response, LineWriter writer) throws IOException {
         if (!response.getWarning().isEmpty()) {
             // A change of leader loses no lines: the browser reads again from the new one.
-            boolean leaderChanged = response.getLeaderChanged() || LegacyReasons.isLeaderChange(response.getWarning());
-            writer.note(leaderChanged ? "interrupted" : "warning", response.getWarning());
+            writer.note(response.getLeaderChanged() ? "interrupted" : "warning", response.getWarning());
         }
     }
 }

@@ -24,6 +24,7 @@ import dev.muster.api.Validity;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumePolicy;
+import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
@@ -148,7 +149,7 @@ record BrokenCluster(Simulation cluster) {
                     .setUnsettledSince(Timestamps.of(Simulation.START))
                     .getSpecBuilder()
                     .setName("site");
-            one.getNotificationsBuilder().setError("refused");
+            NotificationQueue.failed(one.getNotificationsBuilder(), "hook", "refused", Simulation.START);
             one.getHeartbeatFailureBuilder().setError("refused");
         });
         return new UsageView(

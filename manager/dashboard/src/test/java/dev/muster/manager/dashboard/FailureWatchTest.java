@@ -2,6 +2,8 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -25,20 +27,19 @@ class FailureWatchTest {
                     .setId("web")
                     .setSpec(Specs.replicated("web", 1))
                     .build())
-            .put(failed("early", Simulation.START.minusSeconds(60), "early"))
-            .put(failed("old", Simulation.START.minusSeconds(7200), "old"))
+            .put(failed("early", Simulation.START.minusSeconds(60), Explained.of(Code.OTHER, "early")))
+            .put(failed("old", Simulation.START.minusSeconds(7200), Explained.of(Code.OTHER, "old")))
             .build());
     private volatile Instant now = Simulation.START;
 
-    private static Task failed(String id, Instant at, String why) {
+    private static Task failed(String id, Instant at, Explained why) {
         return Task.newBuilder()
                 .setId(id)
                 .setServiceId("web")
                 .setSlot(1)
-                .setStatus(TaskStatus.newBuilder()
+                .setStatus(why.into(TaskStatus.newBuilder())
                         .setState(TaskState.TASK_FAILED)
-                        .setTimestamp(Timestamps.of(at))
-                        .setErr(why))
+                        .setTimestamp(Timestamps.of(at)))
                 .build();
     }
 
@@ -52,7 +53,7 @@ class FailureWatchTest {
             now = now.plusSeconds(600);
             states.publish(
                     new ClusterStateBuilder(states.current())
-                            .put(failed("late", now, "task: non-zero exit (1)"))
+                            .put(failed("late", now, Explained.of(Code.EXITED, "1", "task: non-zero exit (1)")))
                             .build(),
                     Touched.EVERYTHING);
             Awaitility.await()

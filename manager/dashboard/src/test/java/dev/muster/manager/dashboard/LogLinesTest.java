@@ -133,17 +133,13 @@ class LogLinesTest {
         written.add(line("t1", 2, 9, "hit").toBuilder().setApart(true).build());
         live.add(ServiceLogsResponse.newBuilder().setWarning("node elm is down").build());
         live.add(ServiceLogsResponse.newBuilder()
-                .setWarning("the manager lost its leadership")
-                .build());
-        live.add(ServiceLogsResponse.newBuilder()
                 .setWarning("gone")
                 .setLeaderChanged(true)
                 .build());
         assertThat(ask("q=hit&follow=1"))
                 .contains("{\"interrupted\":\"gone\"}")
                 .containsOnlyOnce("\"apart\":true")
-                .contains(
-                        "{\"warning\":\"node elm is down\"}", "{\"interrupted\":\"the manager lost its leadership\"}");
+                .contains("{\"warning\":\"node elm is down\"}");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.muster.api.HostCertificate;
 import dev.muster.api.Secret;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.gate.Views;
+import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.node.usage.ClusterUsage;
 import dev.muster.manager.node.usage.NoLeader;
 import dev.muster.manager.node.usage.UsageStore;
@@ -51,7 +52,7 @@ class RoutesPageTest {
         deployWeb("a.test");
         var changed = cluster.state().cluster().orElseThrow().toBuilder();
         changed.getSpecBuilder().setNotifySecret("hook");
-        changed.getNotificationsBuilder().setError("the request timed out");
+        NotificationQueue.failed(changed.getNotificationsBuilder(), "hook", "the request timed out", cluster.now());
         cluster.replace(changed.build());
         assertThat(List.of(page(""), page("settings"))).allMatch(page -> page.contains("the request timed out"));
     }

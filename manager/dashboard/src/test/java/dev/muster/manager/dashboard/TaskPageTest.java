@@ -54,7 +54,7 @@ class TaskPageTest {
                 .contains(
                         "web.1 has been running on node1",
                         "muster service replace t1",
-                        "are not known",
+                        "were not recorded",
                         "&lt;b&gt;late")
                 .doesNotContain("<b>late");
         assertThat(get("/view/services/web/tasks")).contains("href=\"/tasks/t1\"");

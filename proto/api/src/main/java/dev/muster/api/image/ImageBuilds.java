@@ -1,13 +1,14 @@
 package dev.muster.api.image;
 
-import dev.muster.api.ContainerSpec;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskSpec;
 import java.util.Optional;
 
 /** Tells the builds of one tag apart. Pure. */
 public final class ImageBuilds {
-    /** The container label in which older versions keep {@link #id}. Specs that they have stored still have it. */
+    /**
+     * A stored spec can have its {@link #id} in this container label until a leader has converted it. A deploy through
+     * another manager must keep that id meanwhile, or it would replace the tasks.
+     */
     public static final String ID_LABEL = "muster.image-id";
 
     private ImageBuilds() {}
@@ -25,10 +26,7 @@ public final class ImageBuilds {
      * that imports the same files gives them another id.
      */
     public static Optional<String> id(ServiceSpec spec) {
-        return id(spec.getTask().getContainer());
-    }
-
-    private static Optional<String> id(ContainerSpec container) {
+        var container = spec.getTask().getContainer();
         return container.getImageId().isEmpty()
                 ? Optional.ofNullable(container.getLabelsMap().get(ID_LABEL))
                 : Optional.of(container.getImageId());
@@ -49,23 +47,6 @@ public final class ImageBuilds {
         }
         var changed = spec.toBuilder();
         changed.getTaskBuilder().getContainerBuilder().removeLabels(ID_LABEL).setImageId(id.orElse(""));
-        return changed.build();
-    }
-
-    /** The form for users, and for comparisons. */
-    public static ServiceSpec withIdInField(ServiceSpec spec) {
-        return withId(spec, id(spec));
-    }
-
-    public static TaskSpec withIdInField(TaskSpec task) {
-        return withIdInField(ServiceSpec.newBuilder().setTask(task).build()).getTask();
-    }
-
-    /** The form for older managers and agents. */
-    public static TaskSpec withIdInLabel(TaskSpec task) {
-        var changed = task.toBuilder();
-        id(task.getContainer())
-                .ifPresent(id -> changed.getContainerBuilder().clearImageId().putLabels(ID_LABEL, id));
         return changed.build();
     }
 }

@@ -3,7 +3,6 @@ package dev.muster.api.label;
 import dev.muster.api.Annotations;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.text.LetterCase;
 import dev.muster.api.text.ShownText;
 import dev.muster.api.text.Spelling;
@@ -62,9 +61,7 @@ public enum LabelPlace {
     /** The owner is named as in "service web". */
     public List<String> warnings(String owner, Collection<String> labels) {
         return labels.stream()
-                .filter(key -> LetterCase.lower(key).startsWith(Labels.PREFIX)
-                        && !has(key)
-                        && !key.equals(ImageBuilds.ID_LABEL))
+                .filter(key -> LetterCase.lower(key).startsWith(Labels.PREFIX) && !has(key))
                 .sorted()
                 .map(key -> ShownText.line(owner + ": the label " + key + " has no effect on " + words + hint(key)))
                 .toList();

@@ -5,7 +5,7 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.UpdateStatus;
 import java.util.Optional;
 
-/** The messages of updates, with their reasons. Earlier versions read these texts, so they must stay as they are. Pure. */
+/** The messages of updates, with their reasons. Pure. */
 public final class UpdateMessages {
     /** The obstacle of an update whose tasks have all failed before they ran. */
     public static final Explained NONE_HAS_RUN =

@@ -3,7 +3,6 @@ package dev.muster.manager.control.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.api.ApplyStackResponse;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowStackResponse;
 import dev.muster.api.FollowedStack;
@@ -148,7 +147,6 @@ public final class Following {
 
     private static void check(ClusterState state, FollowStackRequest request) {
         StackCheck.namespace(request.getName());
-        ControlFailure.requireLevel(state, FeatureLevel.V0_1_0, "following a stack");
         var files = request.getSource().getFilesList();
         if (files.isEmpty() || !files.stream().allMatch(file -> file.matches("(?!/)\\P{Cc}+"))) {
             throw ControlFailure.invalid(

@@ -2,7 +2,6 @@ package dev.muster.manager.control.follow;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.Timestamps;
 import dev.muster.api.User;
@@ -27,7 +26,6 @@ final class Owners {
         }
         var account = state.userNamed(caller.name());
         if (account.isPresent()) {
-            ControlFailure.requireLevel(state, FeatureLevel.V0_2_0, "following a repository with an account");
             return fingerprint(account.get());
         }
         return Lookup.cluster(state).getApiClientsList().stream()

@@ -46,7 +46,7 @@ public final class StackDrift {
         if (service.hasStopped()) {
             return "stopped";
         }
-        boolean same = SpecHashes.matches(state, stack, service.getSpec(), deployed);
+        boolean same = SpecHashes.of(state, stack, service.getSpec()).equals(deployed);
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED -> "update paused";
             case ROLLBACK_PAUSED -> "rollback paused";

@@ -1,7 +1,6 @@
 package dev.muster.manager.control.loop;
 
 import dev.muster.api.Durations;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.label.FollowSpec;
 import dev.muster.manager.control.follow.CommitDeploys;
@@ -82,9 +81,6 @@ public final class Follower implements LeaderJob {
 
     @Override
     public List<Work> plan(ClusterState state, Instant now, Runs runs) {
-        if (state.featureLevel() < FeatureLevel.V0_1_0) {
-            return List.of();
-        }
         for (var id : ChangedServices.written(seen, state)) {
             services.remove(id);
             unfollowed.remove(id);

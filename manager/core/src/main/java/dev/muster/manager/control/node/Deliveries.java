@@ -83,12 +83,7 @@ public record Deliveries(Transactions transactions, Senders senders, InstantSour
             var names = ClusterSettings.receivers(cluster.getSpec());
             var name = Names.of(secret);
             if (names.contains(name) && state.secretNamed(name).equals(Optional.of(secret))) {
-                var queue = cluster.getNotificationsBuilder();
-                NotificationQueue.failed(queue, name, error, clock.instant());
-                // A leader of an older version retries only what is queued.
-                if (names.size() == 1 && queue.getQueueCount() == 0) {
-                    NotificationQueue.add(queue, NotificationQueue.TEST);
-                }
+                NotificationQueue.failed(cluster.getNotificationsBuilder(), name, error, clock.instant());
                 changes.update(cluster.build());
             }
             return changes;

@@ -8,10 +8,9 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
-import dev.muster.api.image.ImageBuilds;
 import dev.muster.manager.state.settings.ClusterSettings;
 
-/** Objects as they may be shown: without secrets' data, registry credentials, keys and the label for an image's id. Pure. */
+/** Objects as they may be shown: without secrets' data, registry credentials and keys. Pure. */
 public final class Redaction {
     private Redaction() {}
 
@@ -74,7 +73,7 @@ public final class Redaction {
     }
 
     private static boolean isShownAsStored(TaskSpec task) {
-        return !task.getContainer().hasPull() && !task.getContainer().containsLabels(ImageBuilds.ID_LABEL);
+        return !task.getContainer().hasPull();
     }
 
     private static ServiceSpec shown(ServiceSpec spec) {
@@ -82,7 +81,7 @@ public final class Redaction {
     }
 
     private static TaskSpec shown(TaskSpec task) {
-        var shown = ImageBuilds.withIdInField(task).toBuilder();
+        var shown = task.toBuilder();
         shown.getContainerBuilder().clearPull();
         return shown.build();
     }

@@ -23,11 +23,6 @@ public final class SpecHashes {
         return hash(withoutExternalIds(state, stack, spec));
     }
 
-    /** Earlier versions have stored the hash of the whole spec. */
-    public static boolean matches(ClusterState state, String stack, ServiceSpec spec, String deployed) {
-        return of(state, stack, spec).equals(deployed) || hash(spec).equals(deployed);
-    }
-
     /** The files name an external secret or config, but not its version. */
     private static ServiceSpec withoutExternalIds(ClusterState state, String stack, ServiceSpec spec) {
         Predicate<Annotations> external = annotations -> !StackCheck.in(stack, annotations);

@@ -47,7 +47,7 @@ public final class UndoneChanges {
                 .map(followed -> followed.getDeployed().getSpecHashesOrDefault(Names.of(after), ""))
                 .orElse("");
         if (deployed.isEmpty()
-                || SpecHashes.matches(state, stack, after, deployed)
+                || SpecHashes.of(state, stack, after).equals(deployed)
                 || SpecHashes.of(state, stack, after).equals(SpecHashes.of(state, stack, before))) {
             return Optional.empty();
         }

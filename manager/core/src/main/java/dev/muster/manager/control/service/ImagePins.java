@@ -1,6 +1,5 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.image.ImageBuilds;
@@ -11,7 +10,6 @@ import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
-import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.TrustedImages;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -143,25 +141,6 @@ public final class ImagePins {
 
     static String image(ServiceSpec spec) {
         return spec.getTask().getContainer().getImage();
-    }
-
-    /**
-     * The spec as it is to be stored. The id of its image is a label while older managers read it, and stays one until it
-     * changes, so that a repeated deploy finds nothing to do.
-     */
-    public static ServiceSpec stored(ClusterState state, ServiceSpec spec) {
-        var id = ImageBuilds.id(spec);
-        var label = state.serviceNamed(spec.getAnnotations().getName())
-                .map(service -> service.getSpec()
-                        .getTask()
-                        .getContainer()
-                        .getLabelsMap()
-                        .get(ImageBuilds.ID_LABEL));
-        return id.isPresent() && (state.featureLevel() < FeatureLevel.V0_2_0 || id.equals(label))
-                ? spec.toBuilder()
-                        .setTask(ImageBuilds.withIdInLabel(spec.getTask()))
-                        .build()
-                : ImageBuilds.withIdInField(spec);
     }
 
     /**

@@ -71,7 +71,7 @@ public final class ServiceHistory {
             if (revision.hasActor()) {
                 version.setActor(revision.getActor());
             }
-            state.revision(service.getId(), replaced(service, revision))
+            state.revision(service.getId(), replaced(revision))
                     .ifPresent(before -> version.addAllChanges(differences.between(spec(before), spec(revision))));
             service.getScalingsList().stream()
                     .filter(scaling -> scaling.getRevision() == revision.getRevision())
@@ -84,15 +84,9 @@ public final class ServiceHistory {
         return versions;
     }
 
-    /** After a rollback, this is not the next lower number. Revisions that older managers stored do not name it. */
-    private static long replaced(Service service, ServiceRevision revision) {
-        if (revision.getBasedOn() > 0) {
-            return revision.getBasedOn();
-        }
-        boolean known = revision.getRevision() == service.getRevision()
-                && service.hasPreviousSpec()
-                && service.getPreviousRevision() < service.getRevision();
-        return known ? service.getPreviousRevision() : revision.getRevision() - 1;
+    /** After a rollback, this is not the next lower number. That one is only assumed if the revision names none. */
+    private static long replaced(ServiceRevision revision) {
+        return revision.getBasedOn() > 0 ? revision.getBasedOn() : revision.getRevision() - 1;
     }
 
     private static ServiceSpec spec(ServiceRevision revision) {

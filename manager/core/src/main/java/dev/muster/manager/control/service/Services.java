@@ -125,9 +125,7 @@ public final class Services {
             throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
         }
         var admission = ServiceAdmission.beside(state);
-        var resolved = admission
-                .references()
-                .resolve(ImagePins.stored(state, MigratedMounts.kept(state, AutoscaledCount.kept(state, spec))));
+        var resolved = admission.references().resolve(MigratedMounts.kept(state, AutoscaledCount.kept(state, spec)));
         var stored = state.service(id);
         new RouteAdmission(state, List.of(), Set.of(id), clock.instant()).require(List.of(resolved));
         admission.require(resolved, stored);

@@ -1,7 +1,9 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Explained;
 import dev.muster.api.JobRun;
 import dev.muster.api.Names;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Stopped;
 import dev.muster.api.Timestamps;
@@ -76,16 +78,16 @@ public final class StoppedServices {
     }
 
     /**
-     * The service as clients see it. Docker's client and older versions of the command know no stop, and would wait for
-     * its tasks for ever. A paused update ends their wait, and they print its message.
+     * The service as clients see it. Docker's client knows no stop, and would wait for its tasks for ever. A paused
+     * update ends its wait, and it prints the message.
      */
     static Service shown(Service service) {
         return note(service)
                 .map(note -> service.toBuilder()
-                        .setUpdateStatus(UpdateStatus.newBuilder()
+                        .setUpdateStatus(Explained.of(Code.ON_REQUEST, note)
+                                .into(UpdateStatus.newBuilder())
                                 .setState(UpdateStatus.State.PAUSED)
-                                .setStartedAt(service.getStopped().getAt())
-                                .setMessage(note))
+                                .setStartedAt(service.getStopped().getAt()))
                         .build())
                 .orElse(service);
     }

@@ -1,11 +1,13 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.Explained;
 import dev.muster.api.GetTaskRequest;
 import dev.muster.api.GetTaskResponse;
 import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.Names;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RebalanceServiceRequest;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.ReplaceTaskResponse;
@@ -122,8 +124,11 @@ public final class Tasks {
             return task;
         }
         var err = (own.isEmpty() ? "" : own + "; ") + String.join("; ", problems);
+        var error = own.isEmpty()
+                ? Explained.of(Code.OTHER, err)
+                : Explained.of(task).withText(err);
         return task.toBuilder()
-                .setStatus(task.getStatus().toBuilder().setErr(err))
+                .setStatus(error.into(task.getStatus().toBuilder()))
                 .build();
     }
 

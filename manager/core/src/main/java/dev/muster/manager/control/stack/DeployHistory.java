@@ -127,7 +127,7 @@ record DeployHistory(ClusterState state, ChangeSetBuilder changes, String stack)
         earlier.stream().findFirst().ifPresent(changes::createOrUpdate);
     }
 
-    /** What an earlier version or Docker's client has deployed, so that the first recorded deploy can be undone too. */
+    /** What was deployed without a record, as by Docker's client, so that the first recorded deploy can be undone too. */
     private Optional<DeployRecord> found() {
         var deploy = DeployRecord.newBuilder().addChanges("(the stack before its first recorded deploy)");
         deploy.getSpecBuilder().setNamespace(stack);

@@ -24,7 +24,6 @@ import dev.muster.manager.control.service.AutoscaledCount;
 import dev.muster.manager.control.service.DependencyCheck;
 import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.EarlierContent;
-import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.MigratedMounts;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
@@ -290,8 +289,7 @@ final class StackPlan {
         var name = Names.of(spec);
         StackCheck.within("service " + name, () -> {
             var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
-            var resolved = references.resolve(
-                    ImagePins.stored(state, MigratedMounts.kept(state, AutoscaledCount.kept(state, spec))));
+            var resolved = references.resolve(MigratedMounts.kept(state, AutoscaledCount.kept(state, spec)));
             notes.addAll(MigratedMounts.warnings(state, spec));
             AutoscaledCount.warning(state, spec).ifPresent(notes::add);
             AutoscaledCount.unreachableAim(state, spec).ifPresent(notes::add);

@@ -152,7 +152,7 @@ public final class Users {
         var name = request.getName();
         if (request.getEndSessions() && (name.equals(ROOT) || name.startsWith(SessionEnds.OF_PROVIDER))) {
             new SharedDashboard(transactions, clock).endAll(name);
-            // A cluster may have an account named root from an earlier version.
+            // The name root cannot be given to a new account, but a stored one may have it.
             if (transactions.afterwards().userNamed(name).isEmpty()
                     && request.getRole().isEmpty()
                     && request.getPassword().isEmpty()) {

@@ -89,7 +89,7 @@ final class CertificateHealth {
         }
     }
 
-    /** An earlier version does not report the lifetime, so it warns only at the end. */
+    /** If the node's stored description lacks the lifetime, the warning comes only at the end. */
     private void node(Node node) {
         var description = node.getDescription();
         var end = NodeRenewal.expiry(node);

@@ -22,10 +22,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Decides which messages are due: one when a problem has lasted, one if it becomes worse or better, one each day while it fails, and
@@ -207,27 +205,20 @@ final class NotifyPlan {
             if (!isCalm(seen.computeIfAbsent(key, _ -> new Seen(report, health.now())), health.now())) {
                 return;
             }
-            var topic = topic(key);
+            var topic = Topic.valueOf(key.substring(0, key.indexOf('/')));
             var id = key.substring(key.indexOf('/') + 1);
-            if (topic.isEmpty() || Recovery.endsSilently(health.state(), topic.get(), id, report)) {
+            if (Recovery.endsSilently(health.state(), topic, id, report)) {
                 queue.removeOpen(key);
                 return;
             }
-            Recovery.of(health, topic.get(), id, report).ifPresent(text -> {
+            Recovery.of(health, topic, id, report).ifPresent(text -> {
                 queue.removeOpen(key);
-                ended.computeIfAbsent(topic.get(), _ -> new ArrayList<>()).add(Map.entry(report.getSubject(), text));
+                ended.computeIfAbsent(topic, _ -> new ArrayList<>()).add(Map.entry(report.getSubject(), text));
             });
         });
         ended.values()
                 .forEach(all ->
                         add(queue, all, one -> "Resolved: " + one.getKey() + " " + one.getValue(), Map.Entry::getKey));
-    }
-
-    /** Empty for a topic that only earlier versions have. What is still wrong there is reported under today's topic. */
-    private static Optional<Topic> topic(String key) {
-        return Stream.of(Topic.values())
-                .filter(topic -> key.startsWith(topic.name() + "/"))
-                .findFirst();
     }
 
     private static <T> void add(

@@ -12,11 +12,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The replicated queue of messages. A message stays until each receiver has got past it. The progress of a single receiver
- * is stored as before there were several, so that older managers can read it. Each method changes only its argument.
+ * The replicated queue of messages. A message stays until each receiver has got past it. Each method changes only its argument.
  */
 public final class NotificationQueue {
     public static final String TEST = "This is a test of Muster's notifications.";
+
+    /** While the cluster has no receiver, the place at which the next one starts is stored under this name. */
+    public static final String NO_RECEIVER = "";
 
     private static final int MAX_MESSAGES = 200;
     private static final int MAX_LENGTH = 1000;
@@ -44,13 +46,11 @@ public final class NotificationQueue {
         return fits ? line : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…";
     }
 
+    /** A receiver without a stored progress waits for the whole queue. */
     public static ReceiverProgress progress(NotificationsOrBuilder queue, String receiver) {
-        var single =
-                ReceiverProgress.newBuilder().setDelivered(queue.getDelivered()).setError(queue.getError());
-        if (queue.hasFailingSince()) {
-            single.setFailingSince(queue.getFailingSince());
-        }
-        var progress = queue.getReceiversOrDefault(receiver, single.build());
+        var progress = queue.getReceiversOrDefault(
+                receiver,
+                ReceiverProgress.newBuilder().setDelivered(queue.getFirst()).build());
         return progress.toBuilder()
                 .setNext(Math.max(progress.getNext(), queue.getFirst()))
                 .build();
@@ -91,22 +91,16 @@ public final class NotificationQueue {
     }
 
     private static void put(Notifications.Builder queue, String receiver, ReceiverProgress progress) {
-        if (queue.getReceiversCount() == 0) {
-            queue.setDelivered(progress.getDelivered())
-                    .setError(progress.getError())
-                    .clearFailingSince();
-            if (progress.hasFailingSince()) {
-                queue.setFailingSince(progress.getFailingSince());
-            }
-        } else {
-            queue.putReceivers(receiver, progress);
-        }
+        dropDelivered(queue.putReceivers(receiver, progress));
+    }
+
+    private static void dropDelivered(Notifications.Builder queue) {
         dropBefore(
                 queue,
                 queue.getReceiversMap().values().stream()
                         .mapToLong(ReceiverProgress::getNext)
                         .min()
-                        .orElse(progress.getNext()));
+                        .orElseThrow());
     }
 
     /**
@@ -118,21 +112,19 @@ public final class NotificationQueue {
         var start = before.stream()
                 .map(name -> progress(old, name))
                 .max(Comparator.comparingLong(ReceiverProgress::getNext))
-                .orElseGet(() -> progress(old, ""))
+                .orElseGet(() -> progress(old, NO_RECEIVER))
                 .toBuilder()
                 .clearError()
                 .clearFailingSince()
                 .build();
         Function<String, ReceiverProgress> kept = name -> before.contains(name) ? progress(old, name) : start;
-        queue.clearReceivers().clearDelivered().clearError().clearFailingSince();
+        queue.clearReceivers();
         if (after.isEmpty()) {
-            delivered(queue.clearOpen(), "", end(queue));
+            delivered(queue.clearOpen(), NO_RECEIVER, end(queue));
             return;
         }
-        if (after.size() > 1) {
-            after.forEach(name -> queue.putReceivers(name, kept.apply(name)));
-        }
-        put(queue, after.getFirst(), kept.apply(after.getFirst()));
+        after.forEach(name -> queue.putReceivers(name, kept.apply(name)));
+        dropDelivered(queue);
         if (!before.containsAll(after)) {
             add(
                     queue,

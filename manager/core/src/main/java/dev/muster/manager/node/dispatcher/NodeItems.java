@@ -5,7 +5,6 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.DataVersion;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
@@ -15,7 +14,6 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.SharedImage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.service.Hooks;
@@ -23,7 +21,6 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.Migrations;
 import dev.muster.manager.state.SharedImages;
 import dev.muster.manager.storage.CsiAssignments;
@@ -48,14 +45,14 @@ final class NodeItems {
     static SortedMap<ItemKey, Assignment> neededBy(ClusterState state, Task task) {
         var items = new TreeMap<ItemKey, Assignment>();
         var revision = state.revision(task);
-        addRevision(forNode(state, task, revision), items);
+        addRevision(revision, items);
         if (!TaskStates.ended(task)) {
             addFiles(state, revision, items);
             addLogin(state, revision, items);
             addMacvlans(state, task, items);
             sharedImages(state, task).forEach(image -> addSharedImage(image, items));
             nextRevision(state, task).ifPresent(next -> {
-                addRevision(forNode(state, task, next), items);
+                addRevision(next, items);
                 addLogin(state, next, items);
             });
         }
@@ -155,18 +152,11 @@ final class NodeItems {
                         SharedImages.usedBy(state, revision.getTask().getContainer()).stream());
     }
 
-    /** An older agent would ask a registry for a shared image. */
-    private static boolean canPull(ClusterState state, String nodeId, ServiceRevision revision) {
-        return SharedImages.usedBy(state, revision.getTask().getContainer()).isEmpty()
-                || FeatureLevels.nodeKnows(state, nodeId, FeatureLevel.V0_1_0);
-    }
-
     /** The revision whose image the node may pull while the update is busy with other slots. */
     private static Optional<ServiceRevision> nextRevision(ClusterState state, Task task) {
         return task.getNextRevision() == 0
                 ? Optional.empty()
-                : state.revision(task.getServiceId(), task.getNextRevision())
-                        .filter(next -> canPull(state, task.getNodeId(), next));
+                : state.revision(task.getServiceId(), task.getNextRevision());
     }
 
     /** A node has no address of its own in these networks, so they come with its tasks. */
@@ -189,16 +179,6 @@ final class NodeItems {
         items.put(
                 ItemKey.sharedImage(image.getId()),
                 Assignment.newBuilder().setSharedImage(image.getBlobs(0)).build());
-    }
-
-    /** An older agent knows the id of an image only as a label. */
-    private static ServiceRevision forNode(ClusterState state, Task task, ServiceRevision revision) {
-        return revision.getTask().getContainer().getImageId().isEmpty()
-                        || FeatureLevels.nodeKnows(state, task.getNodeId(), FeatureLevel.V0_2_0)
-                ? revision
-                : revision.toBuilder()
-                        .setTask(ImageBuilds.withIdInLabel(revision.getTask()))
-                        .build();
     }
 
     private static void addRevision(ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {

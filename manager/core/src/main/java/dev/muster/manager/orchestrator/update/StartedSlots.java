@@ -1,7 +1,6 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Service;
-import dev.muster.api.SlotUpdate;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskUpdate;
@@ -16,7 +15,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +23,7 @@ import java.util.function.Predicate;
 
 /**
  * The slots that an update has started and their progress, read from the marks on their tasks ({@link TaskUpdate}), so
- * that the service itself changes only when an update begins and ends. Managers of earlier versions list the slots in
- * the service's {@link UpdateProgress}. A task's mark takes precedence over that list, unless the list names a later
- * task. Immutable.
+ * that the service itself changes only when an update begins and ends. Immutable.
  */
 record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant startedAt, Map<Slot, SlotProgress> bySlot) {
     static boolean isAbout(Service service) {
@@ -45,12 +41,6 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
                 .setRevision(service.getRevision())
                 .setSlotsTotal(slots)
                 .setRun(run)
-                .addAllSlots(
-                        isAbout(service)
-                                ? service.getUpdateProgress().getSlotsList().stream()
-                                        .filter(SlotUpdate::getFailed)
-                                        .toList()
-                                : List.of())
                 .build();
     }
 
@@ -59,13 +49,9 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
         var stored = isAbout(service) ? service.getUpdateProgress() : UpdateProgress.getDefaultInstance();
         var reader =
                 new Reader(state, service, settings, now, stored.getRun(), Dependencies.isToComplete(state, service));
-        var listed = new HashMap<Slot, SlotUpdate>();
-        stored.getSlotsList()
-                .forEach(entry -> listed.put(new Slot(service.getId(), entry.getSlot(), entry.getNodeId()), entry));
         var bySlot = new TreeMap<Slot, SlotProgress>();
         if (isAbout(service)) {
-            slots.forEach((slot, tasks) -> reader.read(tasks, Optional.ofNullable(listed.get(slot)))
-                    .ifPresent(progress -> bySlot.put(slot, progress)));
+            slots.forEach((slot, tasks) -> reader.read(tasks).ifPresent(progress -> bySlot.put(slot, progress)));
         }
         return new StartedSlots(
                 stored, settings, Timestamps.instant(service.getUpdateStatus().getStartedAt()), bySlot);
@@ -170,22 +156,11 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
      */
     private record Reader(
             ClusterState state, Service service, UpdateSettings settings, Instant now, long run, boolean toComplete) {
-        Optional<SlotProgress> read(SlotTasks slot, Optional<SlotUpdate> listed) {
-            var noted = slot.tasks().stream()
-                    .filter(task -> task.hasUpdate() && task.getUpdate().getRun() == run)
-                    .reduce((_, last) -> last);
-            if (listed.isPresent() && (noted.isEmpty() || isLater(slot, listed.get(), noted.get()))) {
-                return Optional.of(progress(slot, listed.get()));
-            }
-            return noted.map(task -> progress(slot, task, task.getUpdate()));
-        }
-
-        /** Whether a manager of an earlier version has led since the task was marked, and has begun the slot again. */
-        private static boolean isLater(SlotTasks slot, SlotUpdate entry, Task noted) {
+        Optional<SlotProgress> read(SlotTasks slot) {
             return slot.tasks().stream()
-                    .dropWhile(task -> !task.getId().equals(noted.getId()))
-                    .skip(1)
-                    .anyMatch(task -> task.getId().equals(entry.getTaskId()));
+                    .filter(task -> task.hasUpdate() && task.getUpdate().getRun() == run)
+                    .reduce((_, last) -> last)
+                    .map(task -> progress(slot, task, task.getUpdate()));
         }
 
         private SlotProgress progress(SlotTasks slot, Task task, TaskUpdate mark) {
@@ -231,22 +206,6 @@ record StartedSlots(UpdateProgress stored, UpdateSettings settings, Instant star
             return !mark.hasRanAt()
                     || !RestartRule.ended(task)
                             .isAfter(Timestamps.instant(mark.getRanAt()).plus(settings.monitor()));
-        }
-
-        private SlotProgress progress(SlotTasks slot, SlotUpdate entry) {
-            var mark = TaskUpdate.newBuilder().setRun(run);
-            if (entry.getFailed()) {
-                var at = Timestamps.instant(entry.getFinishedAt());
-                return new SlotProgress(entry.getTaskId(), mark.build(), Stage.FAILED, at, false, true);
-            }
-            if (entry.hasRunningSince()) {
-                mark.setRanAt(entry.getRunningSince());
-            }
-            return state.task(entry.getTaskId())
-                    .or(() -> slot.upToDate(state, service))
-                    .map(task -> progress(slot, task, mark.build()))
-                    .orElseGet(() ->
-                            new SlotProgress(entry.getTaskId(), mark.build(), Stage.LEFT, Instant.EPOCH, false, true));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -335,12 +334,10 @@ final class UpdateRun {
         return act("PauseUpdate", paused.build(), message);
     }
 
-    /** Like {@link #write}, with an audit entry if all managers know automatic acts. */
+    /** Like {@link #write}, with an audit entry. */
     private Decision act(String action, Service changed, String reason) {
         var change = UnseenLosses.withRollback(state, new ChangeSetBuilder(now, ORIGIN).update(changed));
-        if (state.featureLevel() >= FeatureLevel.V0_1_0) {
-            change.automatic(action, service, reason);
-        }
+        change.automatic(action, service, reason);
         return decided().and(Decision.propose(change));
     }
 

@@ -16,7 +16,6 @@ import dev.muster.api.Resources;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
-import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.label.VolumeLabels;
 import java.time.Duration;
 import java.util.Comparator;
@@ -31,9 +30,7 @@ final class TaskShape {
     private TaskShape() {}
 
     static TaskSpec of(TaskSpec spec) {
-        var shape = spec.toBuilder()
-                .clearRestart()
-                .setContainer(container(ImageBuilds.withIdInField(spec).getContainer()));
+        var shape = spec.toBuilder().clearRestart().setContainer(container(spec.getContainer()));
         if (spec.hasResources()) {
             shape.setResources(resources(spec.getResources()));
             if (shape.getResources().equals(ResourceRequirements.getDefaultInstance())) {

@@ -8,7 +8,6 @@ import dev.muster.api.Ipam;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.service.Replicas;
 import dev.muster.manager.text.difference.SpecFields.Value;
 import dev.muster.stack.grammar.ShellWords;
@@ -151,7 +150,7 @@ public record Differences(
 
     /** The spec with defaults filled in, so that writing a default explicitly is not a difference. */
     private static ServiceSpec complete(ServiceSpec spec) {
-        var complete = ImageBuilds.withIdInField(spec).toBuilder();
+        var complete = spec.toBuilder();
         if (!spec.hasUpdate()) {
             complete.getUpdateBuilder().setParallelism(1);
         }

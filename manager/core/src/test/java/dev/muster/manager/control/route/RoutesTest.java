@@ -35,10 +35,10 @@ class RoutesTest {
                 .setSlot(slot)
                 .setNodeId(ControlFixture.WORKER)
                 .setDesiredState(TaskState.TASK_RUNNING);
-        task.getStatusBuilder()
+        Explained.of(Code.PORT_CLOSED, error)
+                .into(task.getStatusBuilder())
                 .setState(TaskState.TASK_RUNNING)
-                .setListening(listening)
-                .setErr(error);
+                .setListening(listening);
         cluster.change(changes -> changes.create(task.build()));
     }
 

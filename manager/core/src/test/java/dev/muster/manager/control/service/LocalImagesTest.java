@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
@@ -108,23 +107,28 @@ class LocalImagesTest {
     }
 
     @Test
-    void anIdIsALabelOnlyForOlderManagersAndIsNeverShownAsOne() {
-        var fixture = new ControlFixture(FeatureLevel.V0_1_0);
+    void onlyANewIdMakesANewRevision() {
+        var fixture = new ControlFixture();
         var shown = update(fixture, fixture.service(spec("web", "other")));
-        assertThat(stored(fixture).getLabelsMap()).isEqualTo(Map.of("muster.image-id", "sha256:1"));
         assertThat(shown.getSpec().getTask()).isEqualTo(withId("sha256:1").getTask());
 
-        fixture.change(changes -> changes.update(fixture.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_2_0)
-                .build()));
         var repeated = update(fixture, shown);
-        assertThat(repeated.getRevision())
-                .as("the same deploy after the upgrade")
-                .isEqualTo(shown.getRevision());
+        assertThat(repeated.getRevision()).isEqualTo(shown.getRevision());
 
         local.put(IMAGE, "sha256:2");
         assertThat(update(fixture, repeated).getPreviousSpec()).isEqualTo(shown.getSpec());
         assertThat(stored(fixture)).isEqualTo(withId("sha256:2").getTask().getContainer());
+    }
+
+    @Test
+    void aManagerWithoutTheImageKeepsAnIdThatIsNotConvertedYet() {
+        var stored = spec("web", IMAGE);
+        stored.getTaskBuilder().getContainerBuilder().putLabels(ImageBuilds.ID_LABEL, "sha256:1");
+        local.clear();
+
+        var decided = pins.decide(spec("web", IMAGE).build(), Optional.of(stored.build()), false, "");
+
+        assertThat(decided.spec()).isEqualTo(withId("sha256:1"));
     }
 
     @Test

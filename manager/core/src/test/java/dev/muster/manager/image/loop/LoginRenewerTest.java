@@ -5,11 +5,12 @@ import static dev.muster.manager.image.registry.LoginCluster.helper;
 import static dev.muster.manager.image.registry.LoginCluster.password;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.image.RegistryNames;
 import dev.muster.manager.image.registry.FakeRegistries;
 import dev.muster.manager.image.registry.LoginCheck;
 import dev.muster.manager.image.registry.LoginCluster;
@@ -46,16 +47,16 @@ class LoginRenewerTest {
         return writes(seconds, () -> {});
     }
 
-    private void reject(Service service, String error) {
+    private void reject(Service service, Code code) {
         var task = Task.newBuilder()
                 .setId("t" + cluster.now.getEpochSecond())
                 .setServiceId(service.getId())
                 .setRevision(service.getRevision())
                 .setSlot(1)
                 .setDesiredState(TaskState.TASK_SHUTDOWN);
-        task.getStatusBuilder()
+        Explained.of(code, "refused")
+                .into(task.getStatusBuilder())
                 .setState(TaskState.TASK_REJECTED)
-                .setErr(error)
                 .setAppliedAt(Timestamps.of(cluster.now));
         assertThat(cluster.log
                         .propose(new ChangeSetBuilder(cluster.now, "test")
@@ -97,9 +98,8 @@ class LoginRenewerTest {
         var accepted = cluster.stored().getStatus().getSucceededAt();
         registries.passwords.put("r.example", "changed");
 
-        assertThat(writes(100, () -> reject(service, "no such file"))).isEmpty();
-        assertThat(writes(100, () -> reject(service, "denied. " + RegistryNames.LOGIN_TRIED)))
-                .containsExactly(1, 6, 16, 36, 76);
+        assertThat(writes(100, () -> reject(service, Code.COMMAND_NOT_FOUND))).isEmpty();
+        assertThat(writes(100, () -> reject(service, Code.LOGIN_REFUSED))).containsExactly(1, 6, 16, 36, 76);
         assertThat(writes(1000)).containsExactly(56);
         assertThat(cluster.stored().getStatus().getError()).contains("refused");
         assertThat(cluster.stored().getStatus().getSucceededAt()).isEqualTo(accepted);

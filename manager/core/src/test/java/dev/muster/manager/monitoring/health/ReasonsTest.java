@@ -7,43 +7,24 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.api.UpdateStatus;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Decisions follow the reason. Only a text that has none is read. */
+/** Decisions follow the reason, and never the text. */
 class ReasonsTest {
-    @ParameterizedTest
-    @CsvFileSource(resources = "/error-texts.txt", delimiter = '|')
-    void theTextOfAnEarlierVersionGetsItsReason(
-            Code code, @Nullable String subject, String error, @Nullable String words) {
-        var read = Explained.of(TaskStatus.newBuilder().setErr(error).build());
-        assertThat(read).isEqualTo(Explained.of(code, subject == null ? "" : subject, error));
-        assertThat(Cause.of(read).text()).isEqualTo(words == null ? error : words);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        PAUSED | update paused on request | ON_REQUEST
-        PAUSED | update paused due to failure or early termination of task abc | TASK_FAILED
-        ROLLBACK_STARTED | update rolled back due to failure or early termination of task abc | NONE
-        UPDATING | update in progress; it waits for db to start | WAITS_FOR_SERVICE
-        UPDATING | update in progress; it waits for a task of this version to run | NO_TASK_HAS_RUN
-        COMPLETED | update completed; 1 task has failed | SOME_TASKS_FAILED
-        COMPLETED | update completed | NONE
-        """)
-    void theUpdateOfAnEarlierVersionGetsItsReason(UpdateStatus.State state, String message, Code code) {
-        var status = UpdateStatus.newBuilder().setState(state).setMessage(message);
-        assertThat(Explained.of(status.build()).code()).isEqualTo(code);
+    @Test
+    void anErrorWithoutAReasonIsNotGuessed() {
+        var text = "task: non-zero exit (1)";
+        assertThat(Explained.of(TaskStatus.newBuilder().setErr(text).build()))
+                .isEqualTo(Explained.of(Code.OTHER, text));
     }
 
     /** The other wordings are those of quite different errors, so any reading of the text would show. */

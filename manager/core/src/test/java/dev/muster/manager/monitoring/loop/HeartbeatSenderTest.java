@@ -16,6 +16,7 @@ import dev.muster.dial.Outbound;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.loop.SteppedJob;
 import dev.muster.manager.monitoring.health.HealthCache;
+import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.node.usage.UsageView;
 import java.io.IOException;
@@ -139,7 +140,7 @@ class HeartbeatSenderTest {
         set(ClusterSpec.newBuilder().setNotifySecret("monitor"));
         assertThat(callsWithin(60)).hasSize(3);
         var cluster = fixture.state().cluster().orElseThrow().toBuilder();
-        cluster.getNotificationsBuilder().setError("the request timed out");
+        NotificationQueue.failed(cluster.getNotificationsBuilder(), "monitor", "the request timed out", fixture.now);
         fixture.change(changes -> changes.update(cluster.build()));
         assertThat(callsWithin(60)).isEmpty();
     }

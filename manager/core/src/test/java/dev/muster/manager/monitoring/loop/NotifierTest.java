@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.NodeState;
+import dev.muster.api.ReceiverProgress;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.dial.Outbound;
@@ -261,7 +262,9 @@ class NotifierTest {
         status = 0;
         lead(fixture.log, Duration.ofMillis(100));
         passes(1);
-        assertThat(cluster().getNotifications().getError()).isEqualTo("the request timed out");
+        assertThat(cluster().getNotifications().getReceiversMap().values())
+                .extracting(ReceiverProgress::getError)
+                .containsExactly("the request timed out");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.muster.manager.monitoring.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.Explained;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
@@ -12,6 +13,7 @@ import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
 import dev.muster.api.Notifications;
 import dev.muster.api.ProxyStatus;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.SavedState;
@@ -150,7 +152,9 @@ class NotifyPlanTest {
         create(spec);
         image("next");
         var paused = cluster.service("web").toBuilder();
-        paused.getUpdateStatusBuilder().setState(UpdateStatus.State.PAUSED).setMessage("update paused on request");
+        Explained.of(Code.ON_REQUEST, "update paused on request")
+                .into(paused.getUpdateStatusBuilder())
+                .setState(UpdateStatus.State.PAUSED);
         cluster.replace(paused.build());
         assertThat(messages()).isEmpty();
         cluster.rollBack("web");

@@ -236,15 +236,15 @@ class SeveralReceiversTest {
     }
 
     @Test
-    void theLastOneKeepsItsPlaceInTheFormOfEarlierVersions() {
+    void theLastOneKeepsItsPlace() {
         failing.add("b");
         queue("first");
         passes(1);
         set("b");
         var queue = cluster().getNotifications();
-        assertThat(queue.getReceiversMap()).isEmpty();
+        assertThat(queue.getReceiversMap()).containsOnlyKeys("b");
         assertThat(queue.getQueueList()).containsExactly("first");
-        assertThat(queue.getError()).isEqualTo("it is broken");
+        assertThat(NotificationQueue.progress(queue, "b").getError()).isEqualTo("it is broken");
     }
 
     @Test

@@ -3,11 +3,13 @@ package dev.muster.manager.monitoring.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.Explained;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -54,7 +56,7 @@ class ClusterMetricsTest {
     @Test
     void aLaterScrapeSeesChangedTasksOfAnUnchangedService() {
         var waits = task("t1", "web", TaskState.TASK_RUNNING, TaskState.TASK_PENDING).toBuilder();
-        waits.getStatusBuilder().setErr("no suitable node (insufficient resources on 1 node)");
+        Explained.of(Code.RESOURCES, "no suitable node").into(waits.getStatusBuilder());
         var state = new ClusterStateBuilder().put(service("web", "shop", 2)).put(waits.build());
         var before = state.build();
         var after = state.put(task("t2", "web", TaskState.TASK_RUNNING, TaskState.TASK_RUNNING))

@@ -8,6 +8,7 @@ import com.google.protobuf.Timestamp;
 import dev.muster.api.Explained;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
@@ -60,7 +61,9 @@ class TaskWatchTest {
 
     private static Task with(TaskState state, String err) {
         return RUNNING.toBuilder()
-                .setStatus(TaskStatus.newBuilder().setState(state).setErr(err))
+                .setStatus(Explained.of(Code.EXITED, err)
+                        .into(TaskStatus.newBuilder())
+                        .setState(state))
                 .build();
     }
 
@@ -128,36 +131,32 @@ class TaskWatchTest {
 
     @ParameterizedTest
     @CsvSource({
-        "exit,task: non-zero exit (1)",
-        "oom,task: non-zero exit (137): out of memory",
-        "health,task: non-zero exit (137): dockerexec: unhealthy container: curl failed",
-        "node_lost,'task: non-zero exit (137): nobody saw the container end, its host was restarted'",
-        "image,image nginx:nope: not found",
-        "image,login to registry.example.com refused (denied): wrong name or password",
-        "mount,volume data: cannot mount it",
-        "network,no free address in network tiny",
-        "resources,cannot make it: no space left on device",
-        "other,unexpected failure on the node"
+        "exit,EXITED",
+        "oom,OUT_OF_MEMORY",
+        "health,UNHEALTHY",
+        "node_lost,HOST_RESTARTED",
+        "image,IMAGE_NOT_FOUND",
+        "image,LOGIN_REFUSED",
+        "mount,MOUNT_FAILED",
+        "network,NO_ADDRESS",
+        "resources,DISK_FULL",
+        "other,OTHER"
     })
-    void readsTheReasonFromWhatNodesReport(String reason, String err) {
-        assertThat(FailureReason.of(TaskStatus.newBuilder().setErr(err).build()).label())
-                .isEqualTo(reason);
+    void readsTheReasonFromWhatNodesReport(String reason, Code code) {
+        var status = Explained.of(code, "failed").into(TaskStatus.newBuilder());
+        assertThat(FailureReason.of(status.build()).label()).isEqualTo(reason);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "RESOURCES,no suitable node (insufficient resources on 3 nodes; scheduling constraints not satisfied on 1"
-                + " node)",
-        "CONSTRAINT,no suitable node (scheduling constraints not satisfied on 4 nodes; unsupported platform on 1 node)",
-        "PORT,no suitable node (host-mode port already in use on 1 node)",
-        "PLATFORM,no suitable node (unsupported platform on 2 nodes)",
-        "VOLUME,volume data is on node-2; the volume label muster.start-empty=true lets the service start elsewhere",
-        "OTHER,no suitable node (1 node not available for new tasks)"
+        "RESOURCES,RESOURCES",
+        "CONSTRAINT,CONSTRAINTS",
+        "PORT,PORT_IN_USE",
+        "PLATFORM,WRONG_PLATFORM",
+        "VOLUME,VOLUME_ELSEWHERE",
+        "OTHER,NO_NODE_AVAILABLE"
     })
-    void readsWhatATaskWaitsForFromWhatTheSchedulerWrote(WaitingReason reason, String err) {
-        assertThat(WaitingReason.of(
-                        Explained.of(TaskStatus.newBuilder().setErr(err).build())
-                                .code()))
-                .isEqualTo(reason);
+    void readsWhatATaskWaitsForFromWhatTheSchedulerWrote(WaitingReason reason, Code code) {
+        assertThat(WaitingReason.of(code)).isEqualTo(reason);
     }
 }

@@ -8,7 +8,6 @@ import dev.muster.api.Kind;
 import dev.muster.api.LoginStatus;
 import dev.muster.api.TaskState;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -56,22 +55,6 @@ class LoginAssignmentsTest {
         cluster.task("web1", task -> task.setNextRevision(2));
 
         assertThat(holders("r.example")).containsExactly("node1");
-    }
-
-    @Test
-    void anOlderAgentGetsTheIdOfAnImageAsALabel() {
-        var next = cluster.state().revision("0web", 1).orElseThrow().toBuilder()
-                .clearMeta()
-                .setId(Ids.revision("0web", 2))
-                .setRevision(2);
-        next.getTaskBuilder().getContainerBuilder().setImageId("sha256:1");
-        cluster.create(next.build());
-        cluster.task("web1", task -> task.setNextRevision(2));
-
-        assertThat(AssignmentSets.of(cluster.state(), "node1"))
-                .extractingByKey(ItemKey.revision(next.getId()))
-                .extracting(item -> item.getRevision().getTask().getContainer().getLabelsMap())
-                .isEqualTo(Map.of("muster.image-id", "sha256:1"));
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.Explained;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
@@ -53,11 +55,11 @@ class ProblemsTest {
         return ServiceView.of(model(), cluster.service(name));
     }
 
-    private void failedWith(String service, String error) {
+    private void failedWith(String service, Explained error) {
         cluster.tasks(service).stream()
                 .filter(TaskStates::ended)
                 .forEach(task -> cluster.replace(task.toBuilder()
-                        .setStatus(task.getStatus().toBuilder().setErr(error))
+                        .setStatus(error.into(task.getStatus().toBuilder()))
                         .build()));
     }
 
@@ -67,7 +69,7 @@ class ProblemsTest {
         cluster.agents().image("private", new Behaviour.IsRejected());
         cluster.create(Specs.image(Specs.service("web"), "private"));
         cluster.run(MINUTE);
-        failedWith("web", error);
+        failedWith("web", Explained.of(Code.IMAGE_REFUSED, "r.example:5000/web:1", error));
 
         assertThat(problem("web").fixes())
                 .extracting(Fix::address)
@@ -116,7 +118,7 @@ class ProblemsTest {
         cluster.run(MINUTE);
         cluster.update("web", spec -> Specs.image(spec, "crash"));
         cluster.run(MINUTE);
-        failedWith("web", "task: non-zero exit (3)");
+        failedWith("web", Explained.of(Code.EXITED, "3", "task: non-zero exit (3)"));
 
         assertThat(problem("web").reason()).startsWith("Slot 1 fails with exit code 3");
         assertThat(problem("web").fixes()).extracting(Fix::label).containsExactly("Roll back…", "Resume…", "Logs");
@@ -136,7 +138,7 @@ class ProblemsTest {
         }
         cluster.run(Duration.ofSeconds(10));
         for (int i = 0; i < 52; i++) {
-            failedWith("web" + i, "task: non-zero exit (1)");
+            failedWith("web" + i, Explained.of(Code.EXITED, "1", "task: non-zero exit (1)"));
         }
         assertThat(overview().problems())
                 .hasSize(50)

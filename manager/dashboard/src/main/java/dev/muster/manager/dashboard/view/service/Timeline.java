@@ -181,7 +181,7 @@ public record Timeline(List<Event> events) {
             case "EndRun" -> "Run ended";
             case "SkipRun" -> "Run skipped";
             case "ApplyStack" -> "Deployed with its stack";
-            // Earlier versions stored the name as the result.
+            // An entry has the name either as its detail or as its result.
             case "ShowValue" -> "The value of " + entry.getDetail() + entry.getResult() + " was shown";
             default -> isAutomatic(entry) ? Words.capitalized(AuditText.actionWords(entry)) : entry.getAction();
         };

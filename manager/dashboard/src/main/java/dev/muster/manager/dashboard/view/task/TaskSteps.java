@@ -35,7 +35,7 @@ public record TaskSteps(List<Step> steps, String note) {
         if (ended) {
             entered.add(new Entered("ended", Timestamps.instant(status.getTimestamp())));
         }
-        // Every task that was prepared has this time, unless a version that keeps no times has run it.
+        // Every task that was prepared has this time, unless its times were not recorded.
         boolean incomplete = status.getPreparingAt() == 0
                 && (status.hasContainer()
                         || (!ended && TaskStates.before(TaskState.TASK_PREPARING, status.getState())));
@@ -51,11 +51,7 @@ public record TaskSteps(List<Step> steps, String note) {
         var last = new Age(entered.getLast().at(), now);
         steps.add(new Step(
                 TaskMark.of(task).mark(), entered.getLast().name(), last, ended ? "" : last.text() + " so far"));
-        return new TaskSteps(
-                steps,
-                incomplete
-                        ? "The times of its other states are not known: an earlier version of Muster did not keep them."
-                        : "");
+        return new TaskSteps(steps, incomplete ? "The times of its other states were not recorded." : "");
     }
 
     /** The clocks of the leader and the node may differ, so the difference may be negative. */

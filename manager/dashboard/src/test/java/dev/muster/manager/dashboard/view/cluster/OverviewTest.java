@@ -2,8 +2,10 @@ package dev.muster.manager.dashboard.view.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
+import dev.muster.api.Reason.Code;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Problem;
 import dev.muster.manager.dashboard.view.Query;
@@ -86,7 +88,9 @@ class OverviewTest {
 
     private void closePort(int index) {
         var task = cluster.tasks("wp").get(index).toBuilder();
-        task.getStatusBuilder().setListening(Listening.LISTENING_CLOSED).setErr("nothing listens on port 81/tcp");
+        Explained.of(Code.PORT_CLOSED, "nothing listens on port 81/tcp")
+                .into(task.getStatusBuilder())
+                .setListening(Listening.LISTENING_CLOSED);
         cluster.replace(task.build());
     }
 

@@ -1,14 +1,16 @@
-package dev.muster.api;
+package dev.muster.node.upgrade;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Reason.Code;
+import dev.muster.api.UpdateStatus;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Finds the reason in a text that has none beside it: one from a node below feature level 12, or from a state that it has
- * stored. The patterns describe those versions, and do not follow today's wording. Pure.
+ * Finds the reason in a text that version 0.1.0 or a development build has stored without one. The patterns describe
+ * those versions, and do not follow today's wording. Pure.
  */
-public final class LegacyReasons {
+final class TextReasons {
     private static final String EXIT = "^task: non-zero exit \\(-?\\d+\\)";
     private static final String PULL = "^image (\\S+) from registry \\S+ ";
     private static final String NO_NODE = "^no suitable node \\((?:\\d+ nodes? not available for new tasks; )?";
@@ -66,14 +68,7 @@ public final class LegacyReasons {
 
     private static final String WAITS = "; it waits for ";
 
-    private static final Pattern LEADER_CHANGE = Pattern.compile("is not the leader|lost its leadership");
-
-    private LegacyReasons() {}
-
-    /** For a warning among the logs, which released leaders send without a reason. */
-    public static boolean isLeaderChange(String warning) {
-        return LEADER_CHANGE.matcher(warning).find();
-    }
+    private TextReasons() {}
 
     static Explained ofError(String text) {
         return first(ERRORS, text);
