@@ -111,11 +111,4 @@ class DataQuestionsTest {
 
         assertThat(daemon.onTerminal("volume restore -d db", "y").err()).isEqualTo("news\n");
     }
-
-    @Test
-    void anOlderDaemonWithoutAPreviewIsNoReasonNotToAsk() {
-        daemon.refuse(StorageCalls.previewStorage(), 404, "", "page not found");
-
-        assertThat(daemon.onTerminal("volume restore db", "n").out()).endsWith("Replace the data of db? [y/N] ");
-    }
 }

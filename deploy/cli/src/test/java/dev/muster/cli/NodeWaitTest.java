@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.StorageCalls;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,8 @@ class NodeWaitTest {
     @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start()
             .on(ControlCalls.getNode(), "")
+            .on(StorageCalls.listStorage(), "")
+            .on(StorageCalls.moveNodeVolumes(), "")
             .on(ControlCalls.updateNode(), "node { spec { availability: AVAILABILITY_DRAIN } }");
 
     private void progress(String text) {
@@ -54,7 +57,6 @@ class NodeWaitTest {
 
     @Test
     void nothingIsChangedIfTheWaitIsImpossible() {
-        assertThat(daemon.run(DRAIN + "--detach=false a").err()).contains("The node was not changed");
         assertThat(daemon.run("node update --availability pause --detach=false a")
                         .err())
                 .contains("need --availability drain or active");

@@ -166,12 +166,12 @@ class ObjectsTest {
         daemon.on(NodeCalls.nodeInfo(), """
             state: LOCAL_ACTIVE node_id: "n1" node_address: "10.0.0.1" control_available: true hostname: "alpha" cpus: 2 memory_bytes: 8589934592
             remote_managers { address: "10.0.0.1:2377" } containers { running: 2 stopped: 1 } warnings: "no swap"
+            managers: 1 nodes: 2
+            cluster {
+              id: "c1" default_address_pools: "10.0.0.0/8" subnet_size: 24 data_path_port: 4789
+              root_ca { rotation {} } spec { signing_ca_certificate_pem: "PEM\\n" }
+            }
             """);
-        daemon.on(
-                ControlCalls.getCluster(),
-                "cluster { id: \"c1\" default_address_pools: \"10.0.0.0/8\" subnet_size: 24 data_path_port:"
-                        + " 4789 root_ca { rotation {} } spec { signing_ca_certificate_pem: \"PEM\\n\" } }");
-        daemon.on(ControlCalls.listNodes(), "nodes { manager_status {} } nodes {}");
         Run run = daemon.run("info");
         assertThat(run.status()).isZero();
         assertThat(run.err()).isEqualTo("WARNING: no swap\n");

@@ -16,7 +16,7 @@ class RouteCommandsTest {
     private static final String ROUTED =
             "{ id: 'i' spec { annotations { name: 'web' labels { key: 'muster.route' value: 'a.test' } } } }";
     private static final String CLUSTER = """
-        cluster { id: 'c' feature_level: 12 spec { routes {
+        cluster { id: 'c' spec { routes {
           http_port: 81 https_port: 444 constraints: 'node.role==worker' trusted_proxies: '10.0.0.0/8'
           acme { email: 'me@a.test' root_pem: 'R' }
         } } }
@@ -92,15 +92,6 @@ class RouteCommandsTest {
     }
 
     @Test
-    void settingsThatOlderManagersWouldIgnoreAreRefused() {
-        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 11 }");
-        for (var flag :
-                new String[] {"--acme-eab-secret s", "--route-max-header-size 64k", "--route-proxy-protocol ::1"}) {
-            assertThat(daemon.run("swarm update " + flag).err()).contains("requires feature level 12");
-        }
-    }
-
-    @Test
     void infoShowsTheSettings() {
         daemon.on(NodeCalls.nodeInfo(), "state: LOCAL_ACTIVE " + CLUSTER);
         assertThat(daemon.run("info").out())
@@ -133,13 +124,11 @@ class RouteCommandsTest {
     }
 
     @Test
-    void anOlderDaemonGetsNoSettingsAndStillListsTasks() {
+    void tasksAreListedEvenIfTheirRoutesCannotBe() {
         withRoutedService();
-        daemon.refuse(RouteCalls.listRoutes(), 404, "", "page not found");
-        assertThat(daemon.run("swarm update --acme-email me@a.test").status()).isOne();
-        assertThat(daemon.requests()).noneMatch(request -> request.path().contains("UpdateCluster"));
+        daemon.refuse(RouteCalls.listRoutes(), 503, "unavailable", "no leader");
         var tasks = daemon.run("service ps web");
         assertThat(tasks.status()).isZero();
-        assertThat(tasks.err()).contains("too old for routes");
+        assertThat(tasks.err()).contains("cannot show the routes");
     }
 }

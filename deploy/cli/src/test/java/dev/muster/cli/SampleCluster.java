@@ -123,6 +123,7 @@ final class SampleCluster {
                 .json("/images/prune", "{\"ImagesDeleted\":[{\"Deleted\":\"sha256:a\"}],\"SpaceReclaimed\":1200}")
                 .json("/images/create", "{\"status\":\"Digest: sha256:a\"}")
                 .json("/images/load", "{\"stream\":\"Loaded image: nginx:1\"}")
+                .on(FollowCalls.list(), "")
                 .on(ImageCalls.listSharedImages(), "")
                 .on(ImageCalls.pruneSharedImages(), "")
                 .json("/images/get", "a tar archive")

@@ -160,13 +160,9 @@ class ServiceTest {
                         .toByteString());
     }
 
-    /** Such a daemon would send lines that do not match the search. */
     @Test
-    void logsOfADaemonThatDoesNotSearchAreRefused() {
+    void logsRefuseFlagsThatDoNotGoTogether() {
         tasks();
-        daemon.stream(
-                ControlCalls.serviceLogs(), "{}", message("messages { line: \"x\\n\" }", ServiceLogsResponse.class));
-        assertThat(daemon.run("service logs --raw --grep hit web").err()).contains("older version");
         assertThat(daemon.run("service logs --context 1 web").err()).contains("add --grep");
         assertThat(daemon.run("service logs -f --until 5m web").err()).contains("cannot be combined");
     }

@@ -70,7 +70,6 @@ class ServiceUpdateTest {
 
     @Test
     void aCountOfGpusReservesAndOtherDevicesAreShared() {
-        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 12 }");
         var task = updated("--gpus 2,driver=amd --gpus \"device=0,1,2\" --device-add a.com/b=c --device-rm gpu=2")
                 .getTask();
         assertThat(task.getResources().getReservations().getGenericList())
@@ -78,13 +77,6 @@ class ServiceUpdateTest {
         assertThat(task.getContainer().getDeviceRequestsList())
                 .map(DeviceRequests::text)
                 .containsExactly("gpu=0", "gpu=1", "a.com/b=c");
-    }
-
-    @Test
-    void sharedDevicesAreNotSentToManagersThatWouldIgnoreThem() {
-        daemon.on(ControlCalls.getService(), "service {" + CURRENT + "}");
-        daemon.on(ControlCalls.getCluster(), "cluster { feature_level: 11 }");
-        assertThat(daemon.run("service update -d --gpus all web").err()).contains("requires feature level 12");
     }
 
     private ServiceSpec updated(String flags) {

@@ -11,6 +11,7 @@ import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.api.call.FollowCalls;
 import dev.muster.api.call.NodeCalls;
 import dev.muster.cli.console.Console.Terminal;
 import java.io.IOException;
@@ -252,6 +253,7 @@ class StackTest {
     @Test
     void listCountsServices() {
         services();
+        daemon.on(FollowCalls.list(), "");
         assertThat(run("stack ls").out()).isEqualTo("NAME      SERVICES\ns         2\nt10       1\n");
         assertThat(daemon.sent(ControlCalls.listServices()))
                 .isEqualTo(message(

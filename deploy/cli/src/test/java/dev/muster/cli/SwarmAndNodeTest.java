@@ -8,7 +8,6 @@ import dev.muster.api.InitRequest;
 import dev.muster.api.JoinRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListStorageResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.SetAddressRequest;
@@ -245,6 +244,7 @@ class SwarmAndNodeTest {
 
     @Test
     void nodeRemoveGoesOnAfterAnError() {
+        daemon.on(ControlCalls.getNode(), NODE).on(StorageCalls.listStorage(), "");
         daemon.raw(
                 ControlCalls.removeNode(),
                 request -> request.read(RemoveNodeRequest.parser()).getId().equals("bad")
@@ -255,17 +255,19 @@ class SwarmAndNodeTest {
     }
 
     @Test
-    void nodeRemoveNamesTheVolumesThatStayBehind() {
-        var node = GetNodeResponse.newBuilder();
-        node.getNodeBuilder().getDescriptionBuilder().addVolumes("shop_db");
-        var storage = ListStorageResponse.newBuilder();
-        daemon.on(ControlCalls.getNode(), node.build())
-                .on(StorageCalls.listStorage(), storage.build())
+    void nodeRemoveSaysWhatBecomesOfTheData() {
+        daemon.on(ControlCalls.getNode(), NODE)
+                .on(StorageCalls.listStorage(), "leaving { removal: 'db starts empty' }")
                 .on(ControlCalls.removeNode(), "");
-        assertThat(daemon.run("node rm a").err()).contains("a has data in the volumes shop_db. ", "with empty volumes");
-        storage.getLeavingBuilder().addRemoval("db starts empty");
-        daemon.on(StorageCalls.listStorage(), storage.build());
         assertThat(daemon.run("node rm a").err()).contains("db starts empty").hasLineCount(1);
+    }
+
+    @Test
+    void nodeRemoveStopsIfItCannotTellWhatBecomesOfTheData() {
+        daemon.on(ControlCalls.getNode(), NODE).on(ControlCalls.removeNode(), "");
+        daemon.refuse(StorageCalls.listStorage(), 503, "unavailable", "no leader");
+        assertThat(daemon.run("node rm a").status()).isOne();
+        assertThat(daemon.requests()).noneMatch(request -> request.path().endsWith("RemoveNode"));
     }
 
     @Test

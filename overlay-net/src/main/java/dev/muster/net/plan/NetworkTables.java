@@ -128,7 +128,7 @@ public record NetworkTables(
         return network.getSpec().getInternal();
     }
 
-    /** The MTU that managers have given the network. Earlier versions give none: it then follows from this host's link. */
+    /** The MTU that managers have given the network. If they have given none, it follows from this host's link. */
     public int mtu(int linkMtu) {
         return network.getMtu() > 0 ? network.getMtu() : NetworkMtu.of(network.getSpec(), linkMtu);
     }

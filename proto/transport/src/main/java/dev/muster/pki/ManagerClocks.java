@@ -25,7 +25,7 @@ public record ManagerClocks(TlsContexts tls, InstantSource clock) {
      */
     public record Reading(Duration ahead, Duration error, Duration period) {}
 
-    /** Empty if the manager does not answer, or is of a version without this call. */
+    /** Empty if the manager does not answer. */
     public Optional<Reading> read(String manager) {
         return call(manager, channel -> {
             // The first call includes the handshake.

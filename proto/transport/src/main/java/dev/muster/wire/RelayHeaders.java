@@ -2,7 +2,7 @@ package dev.muster.wire;
 
 import io.grpc.Metadata;
 
-/** How an agent asks a follower to pass a call on to the leader. A manager of an earlier version ignores that. */
+/** How an agent asks a follower to pass a call on to the leader. */
 public final class RelayHeaders {
     /**
      * HOST:PORT of a manager that the agent does not reach. If that is the leader, the follower relays the call, and

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.ExecGrpc;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.CallFrame;
+import dev.muster.api.NodeChannelGrpc;
 import dev.muster.rpc.Conversation;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -30,17 +29,17 @@ import org.junit.jupiter.api.Timeout;
 class GrpcConversationTest {
     private static final int PIECE = 64 * 1024;
 
-    private final BlockingQueue<Conversation<ExecOutput, ExecInput>> served = new ArrayBlockingQueue<>(1);
+    private final BlockingQueue<Conversation<CallFrame, CallFrame>> served = new ArrayBlockingQueue<>(1);
     private Server server;
     private ManagedChannel channel;
 
     @BeforeEach
     void serve() throws IOException {
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(new ExecGrpc.ExecImplBase() {
+                .addService(new NodeChannelGrpc.NodeChannelImplBase() {
                     @Override
-                    public StreamObserver<ExecInput> ask(StreamObserver<ExecOutput> answers) {
-                        var conversation = GrpcConversation.<ExecOutput, ExecInput>serve(answers);
+                    public StreamObserver<CallFrame> open(StreamObserver<CallFrame> answers) {
+                        var conversation = GrpcConversation.<CallFrame, CallFrame>serve(answers);
                         served.add(conversation);
                         return conversation.requests();
                     }
@@ -58,18 +57,18 @@ class GrpcConversationTest {
         server.shutdownNow();
     }
 
-    private Conversation<ExecInput, ExecOutput> ask() {
-        return GrpcConversation.open(ExecGrpc.newStub(channel)::ask);
+    private Conversation<CallFrame, CallFrame> ask() {
+        return GrpcConversation.open(NodeChannelGrpc.newStub(channel)::open);
     }
 
-    private static ExecInput data(int bytes) {
-        return ExecInput.newBuilder()
-                .setData(ByteString.copyFrom(new byte[bytes]))
+    private static CallFrame data(int bytes) {
+        return CallFrame.newBuilder()
+                .setMessage(ByteString.copyFrom(new byte[bytes]))
                 .build();
     }
 
-    private static ExecOutput id(String text) {
-        return ExecOutput.newBuilder().setId(text).build();
+    private static CallFrame id(String text) {
+        return CallFrame.newBuilder().setId(text).build();
     }
 
     @Test
@@ -130,7 +129,7 @@ class GrpcConversationTest {
         assertThat(sent.get()).isLessThan(all / 2);
 
         int heard = 0;
-        for (Optional<ExecInput> next = other.next(); next.isPresent(); next = other.next()) {
+        for (Optional<CallFrame> next = other.next(); next.isPresent(); next = other.next()) {
             heard++;
         }
         assertThat(heard).isEqualTo(all);

@@ -13,7 +13,6 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.ReportCsiWorkRequest;
 import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.ReportVolumesRequest;
-import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
@@ -93,6 +92,7 @@ final class AgentSession {
             var sessionId = first.getSessionId();
             notePeriod(first);
             owner.registered(sessionId, first);
+            loop("calls", () -> followCalls(sessionId));
             loop("session", () -> followSession(stream));
             loop("heartbeat", () -> sendHeartbeats(sessionId, search));
             loop("description", () -> sendDescriptions(sessionId, request.getDescription()));
@@ -104,7 +104,6 @@ final class AgentSession {
             loop("volumes", () -> sendVolumes(sessionId));
             loop("csi", () -> sendCsiReports(sessionId));
             loop("layers", () -> parts.node().images().shared().follow(new LayerCalls(link, links, sessionId)));
-            loop("calls", () -> followCalls(sessionId));
             loop("subscriptions", () -> followSubscriptions(sessionId));
             while (!over.await(search.beforeStandBy().toNanos(), TimeUnit.NANOSECONDS)) {
                 search.standBy();
@@ -328,14 +327,7 @@ final class AgentSession {
         parts.node().volumes().reporter().run(report -> {
             var request =
                     ReportVolumesRequest.newBuilder().setSessionId(sessionId).setReport(report);
-            try {
-                return link.call(CALL_TIMEOUT, manager -> manager.reportVolumes(request.build()));
-            } catch (LinkFailure e) {
-                if (!e.unknownCall()) {
-                    throw e;
-                }
-                return ReportVolumesResponse.getDefaultInstance();
-            }
+            return link.call(CALL_TIMEOUT, manager -> manager.reportVolumes(request.build()));
         });
     }
 
@@ -353,12 +345,6 @@ final class AgentSession {
             while (true) {
                 parts.calls().handle(stream.take(), link::accept);
             }
-        } catch (LinkFailure e) {
-            if (!e.unknownCall()) {
-                throw e;
-            }
-            // This manager sends only legacy calls.
-            over.await();
         }
     }
 
@@ -367,9 +353,8 @@ final class AgentSession {
                 SubscriptionsRequest.newBuilder().setSessionId(sessionId).build())) {
             while (true) {
                 var message = stream.take();
-                if (message.getExec()) {
-                    LegacyCall.handle(message, link, parts.calls());
-                } else {
+                // A leader of 0.3.0 also announces calls here until this node listens for them. Those calls time out.
+                if (message.hasSelector() || message.getClose()) {
                     parts.logs().handle(message, link);
                 }
             }

@@ -139,7 +139,7 @@ final class CallServer implements NodeChannel {
             if (handler == null) {
                 throw new RpcFailure(
                         RpcCode.UNIMPLEMENTED,
-                        "this node runs an earlier version, which does not support the call " + start.getCall());
+                        "this node does not have the call " + start.getCall() + ": upgrade Muster on it");
             }
             handler.handle(start.getRequest(), caller);
             caller.send(CallFrames.SUCCESS);

@@ -155,7 +155,7 @@ final class ExecStreams {
                     detached = true;
                     keepAlive();
                 }
-                case ORDER, VOLUMES, INPUT_NOT_SET ->
+                case ORDER, INPUT_NOT_SET ->
                     LOG.log(Level.DEBUG, "ignoring a message that does not apply to a running command");
             }
         } catch (IOException | RuntimeFailure e) {

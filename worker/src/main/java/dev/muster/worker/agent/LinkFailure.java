@@ -75,11 +75,6 @@ public final class LinkFailure extends RuntimeException {
         return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    /** The manager is of an earlier version that does not have the call. */
-    boolean unknownCall() {
-        return code == Status.Code.UNIMPLEMENTED;
-    }
-
     /** This node was removed from the cluster. It never comes back under its id. */
     boolean removed() {
         return registering && code == Status.Code.NOT_FOUND;

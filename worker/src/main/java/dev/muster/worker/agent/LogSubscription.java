@@ -51,7 +51,6 @@ final class LogSubscription implements AutoCloseable {
     private final String id;
     private final LogSelector selector;
     private final LogOptions options;
-    private final boolean takesRuns;
     private final LogReader reader;
     private final Function<String, Optional<String>> rejection;
     private final RateLimit limit;
@@ -87,7 +86,6 @@ final class LogSubscription implements AutoCloseable {
         this.id = message.getId();
         this.selector = message.getSelector();
         this.options = message.getOptions();
-        this.takesRuns = message.getTakesRuns();
         this.reader = reader;
         this.rejection = rejection;
         this.limit = limit;
@@ -313,7 +311,7 @@ final class LogSubscription implements AutoCloseable {
             lastBatchBytes += message.getLine().size();
             batch.add(message);
         }
-        return takesRuns ? LogRuns.shortened(batch) : batch;
+        return LogRuns.shortened(batch);
     }
 
     @Override

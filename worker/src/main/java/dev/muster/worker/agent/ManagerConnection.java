@@ -185,8 +185,7 @@ final class ManagerConnection {
                 return;
             } catch (LinkFailure e) {
                 unanswered = e.electing() ? 0 : unanswered + 1;
-                if (e.unknownCall()
-                        || unanswered > directory.all().size()
+                if (unanswered > directory.all().size()
                         || parts.node().nanoClock().getAsLong() - deadline >= 0) {
                     LOG.log(
                             Level.INFO,

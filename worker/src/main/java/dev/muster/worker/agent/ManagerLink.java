@@ -7,9 +7,6 @@ import dev.muster.api.CallFrame;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.DispatcherGrpc.DispatcherBlockingStub;
 import dev.muster.api.Durations;
-import dev.muster.api.ExecGrpc;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
 import dev.muster.api.ListenRequest;
@@ -148,11 +145,6 @@ public record ManagerLink(
     /** Opens the conversation for one call that the manager has announced. */
     Conversation<CallFrame, CallFrame> accept() {
         return GrpcConversation.open(NodeChannelGrpc.newStub(channel)::accept);
-    }
-
-    /** The same for a {@link LegacyCall}. */
-    Conversation<ExecOutput, ExecInput> legacyExec() {
-        return GrpcConversation.open(ExecGrpc.newStub(channel)::serve);
     }
 
     /** Makes every call on this link fail for this reason. */

@@ -1,6 +1,5 @@
 package dev.muster.worker.agent;
 
-import dev.muster.api.ExecGrpc;
 import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.NodeChannelGrpc;
 import dev.muster.wire.RelayHeaders;
@@ -19,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Asks a manager to relay the calls of one link, and notes what becomes of them. Any thread. */
 final class RelayRequest implements ClientInterceptor {
     private static final Set<MethodDescriptor<?, ?>> FOR_USERS =
-            Set.of(NodeChannelGrpc.getAcceptMethod(), ExecGrpc.getServeMethod(), LogBrokerGrpc.getPublishMethod());
+            Set.of(NodeChannelGrpc.getAcceptMethod(), LogBrokerGrpc.getPublishMethod());
 
     private final String leader;
     private final AtomicInteger users = new AtomicInteger();

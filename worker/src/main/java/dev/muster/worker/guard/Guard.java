@@ -138,7 +138,7 @@ final class Guard {
         }
         var list = current.getLease().getListsList().reversed().stream().findFirst();
         if (cgroup.isBypassed()) {
-            publish(list.map(_ -> problem("its container was started by an earlier version. Restart it with"
+            publish(list.map(_ -> problem("its container has no parent cgroup, which a guard needs. Restart it with"
                     + " 'muster service update --force " + current.getServiceName() + "'")));
             return;
         }

@@ -12,7 +12,7 @@ import java.util.Arrays;
 
 /**
  * A script in the data directory. It is written only if it is missing or different, so a daemon also starts on a full
- * disk: with an earlier version's script if there is one, and otherwise without it. Any thread.
+ * disk: with the script that is there, if any, and otherwise without it. Any thread.
  */
 public final class InstalledScript {
     private static final System.Logger LOG = System.getLogger(InstalledScript.class.getName());

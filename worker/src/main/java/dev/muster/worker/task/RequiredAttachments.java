@@ -110,7 +110,7 @@ public final class RequiredAttachments {
                 });
                 reported = update.version();
             } catch (RuntimeException e) {
-                // Do not end the session: tasks must keep working with a manager of an earlier version.
+                // Do not end the session: the tasks of services work without these attachments.
                 lastError = String.valueOf(e.getMessage());
                 Sleep.interruptibly(RETRY_PAUSE);
             }

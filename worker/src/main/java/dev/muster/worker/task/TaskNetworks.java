@@ -255,12 +255,7 @@ public final class TaskNetworks {
                         Code.NO_ADDRESS,
                         "no address in network " + request.getPlace().getNetworkId() + " within "
                                 + DurationText.exact(TIMEOUT) + ": all of them may be in use"));
-        var fixed = request.getFixedAddress();
-        if (!fixed.isEmpty() && !endpoint.getAddress().startsWith(fixed + "/")) {
-            throw TaskFailure.fatal(
-                    Code.NETWORK_FAILED,
-                    "--ip in an overlay network needs a newer Muster on the managers: upgrade them first");
-        }
+
         return request.getPlace().toBuilder()
                 .setNetworkId(endpoint.getNetworkId())
                 .setAddress(endpoint.getAddress())

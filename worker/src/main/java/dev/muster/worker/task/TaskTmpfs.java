@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * Holds containers' files that are useless after a reboot, below one directory. Each task has a small tmpfs with its
@@ -73,12 +72,8 @@ final class TaskTmpfs {
         }
     }
 
-    /** Earlier versions wrote the files to the top of the tmpfs. */
     Optional<Path> networkFile(String taskId, String name) {
-        return Stream.of(networkFiles(taskId), directory(taskId).resolve(NETWORK))
-                .map(place -> place.resolve(name))
-                .filter(Files::exists)
-                .findFirst();
+        return Optional.of(networkFiles(taskId).resolve(name)).filter(Files::exists);
     }
 
     /** Programs find the id of their container as {@code containers/ID/} in /proc/self/mountinfo, as in Docker. */

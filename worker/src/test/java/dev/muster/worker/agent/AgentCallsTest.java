@@ -1,6 +1,5 @@
 package dev.muster.worker.agent;
 
-import static dev.muster.worker.task.TaskLab.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,17 +10,9 @@ import dev.muster.api.CallAnnouncement;
 import dev.muster.api.CallFrame;
 import dev.muster.api.CallStart;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecEnd;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOrder;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.PullRequest;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
-import dev.muster.api.SubscriptionMessage;
-import dev.muster.api.VolumeAnswer;
-import dev.muster.api.VolumeOrder;
-import dev.muster.api.VolumeRefusal;
 import dev.muster.api.channel.CallFailure;
 import dev.muster.api.channel.CallFrames;
 import dev.muster.api.channel.NodeCall;
@@ -29,7 +20,6 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
@@ -39,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Relayed requests and volumes, from a manager with the channel and from one without it. */
+/** Relayed requests, and other calls from a manager. */
 @Timeout(120)
 @Tag("kernel")
 class AgentCallsTest {
@@ -71,29 +61,6 @@ class AgentCallsTest {
         var start = CallStart.newBuilder().setCall(name).setRequest(request.toByteString());
         frames.send(CallFrame.newBuilder().setStart(start).build());
         return CallFrames.typed(frames, outputs);
-    }
-
-    /** All that the node sends for a legacy order, without keep-alives. */
-    private List<ExecOutput> legacy(ExecInput.Builder order) throws Exception {
-        manager.hasChannel = false;
-        node.connect(manager.address());
-        await("subscriptions", manager::hasSubscriptions);
-        manager.subscribe(
-                SubscriptionMessage.newBuilder().setId("c1").setExec(true).build());
-        var conversation = manager.execs.take();
-        assertThat(conversation.next().map(ExecOutput::getId)).contains("c1");
-        conversation.send(order.build());
-        var outputs = new ArrayList<ExecOutput>();
-        for (var next = conversation.next(); next.isPresent(); next = conversation.next()) {
-            next.filter(output -> output.getSerializedSize() > 0).ifPresent(outputs::add);
-        }
-        return outputs;
-    }
-
-    private VolumeAnswer legacy(VolumeOrder.Builder order) throws Exception {
-        var outputs = legacy(ExecInput.newBuilder().setVolumes(order));
-        assertThat(outputs).singleElement().matches(ExecOutput::hasVolumes);
-        return outputs.getFirst().getVolumes();
     }
 
     @Test
@@ -148,36 +115,6 @@ class AgentCallsTest {
     @Test
     void refusesACallOfALaterVersion() throws Exception {
         assertThatThrownBy(call("Build", REMOVE, Empty.parser())::next)
-                .hasMessage("this node runs an earlier version, which does not support the call Build");
-    }
-
-    @Test
-    void aLegacyRequestEndsWithExitCodeZero() throws Exception {
-        var outputs =
-                legacy(ExecInput.newBuilder().setOrder(ExecOrder.newBuilder().setRequest(GET)));
-        assertThat(outputs.getFirst().getHead().getBody().toStringUtf8()).isEqualTo("GET /x");
-        assertThat(outputs.getLast())
-                .isEqualTo(ExecOutput.newBuilder()
-                        .setEnd(ExecEnd.getDefaultInstance())
-                        .build());
-    }
-
-    @Test
-    void answersALegacyVolumeOrder() throws Exception {
-        assertThat(legacy(VolumeOrder.newBuilder().setRemove(REMOVE.toBuilder().setForce(true))))
-                .isEqualTo(VolumeAnswer.getDefaultInstance());
-    }
-
-    @Test
-    void aLegacyVolumeOrderFailsWithARefusal() throws Exception {
-        assertThat(legacy(VolumeOrder.newBuilder().setRemove(REMOVE))
-                        .getRefusal()
-                        .getKind())
-                .isEqualTo(VolumeRefusal.Kind.NOT_FOUND);
-    }
-
-    @Test
-    void refusesAnUnknownLegacyVolumeOrder() throws Exception {
-        assertThat(legacy(VolumeOrder.newBuilder()).getRefusal().getKind()).isEqualTo(VolumeRefusal.Kind.UNKNOWN_ORDER);
+                .hasMessage("this node does not have the call Build: upgrade Muster on it");
     }
 }

@@ -15,7 +15,6 @@ import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
-import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TerminalSize;
 import dev.muster.api.channel.CallFrames;
 import dev.muster.rpc.Conversation;
@@ -32,21 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exec commands that a manager sends to a node, from the announcement to their end, with and without the channel. */
+/** Exec commands that a manager sends to a node, from the announcement to their end. */
 @Timeout(120)
 @Tag("kernel")
-@ParameterizedClass
-@ValueSource(booleans = {true, false})
 class AgentExecTest {
     @TempDir
     Path directory;
-
-    @Parameter
-    boolean hasChannel;
 
     private StreamObserver<CallAnnouncement> announcements;
 
@@ -60,42 +51,28 @@ class AgentExecTest {
         node = new AgentLab(directory);
         node.lab.runtime.limitCommandWaits(Duration.ofMillis(50));
         manager = node.manager();
-        manager.hasChannel = hasChannel;
         node.connect(manager.address());
         announcements = manager.listeners.take();
         awaitSession(manager);
-        await("subscriptions", manager::hasSubscriptions);
         runWeb(manager, 1);
     }
 
     private void announce(boolean cancel) {
-        if (hasChannel) {
-            announcements.onNext(
-                    CallAnnouncement.newBuilder().setId("e1").setCancel(cancel).build());
-        } else {
-            manager.subscribe(SubscriptionMessage.newBuilder()
-                    .setId("e1")
-                    .setExec(true)
-                    .setClose(cancel)
-                    .build());
-        }
+
+        announcements.onNext(
+                CallAnnouncement.newBuilder().setId("e1").setCancel(cancel).build());
     }
 
     private Conversation<ExecInput, ExecOutput> order(ExecOrder.Builder order) throws Exception {
         announce(false);
-        if (hasChannel) {
-            var frames = manager.accepted.take();
-            assertThat(frames.next().map(CallFrame::getId)).contains("e1");
-            var start = CallStart.newBuilder()
-                    .setCall("Exec")
-                    .setRequest(order.setTask(id(1)).build().toByteString());
-            frames.send(CallFrame.newBuilder().setStart(start).build());
-            return CallFrames.typed(frames, ExecOutput.parser());
-        }
-        var conversation = manager.execs.take();
-        assertThat(conversation.next().map(ExecOutput::getId)).contains("e1");
-        conversation.send(ExecInput.newBuilder().setOrder(order.setTask(id(1))).build());
-        return conversation;
+
+        var frames = manager.accepted.take();
+        assertThat(frames.next().map(CallFrame::getId)).contains("e1");
+        var start = CallStart.newBuilder()
+                .setCall("Exec")
+                .setRequest(order.setTask(id(1)).build().toByteString());
+        frames.send(CallFrame.newBuilder().setStart(start).build());
+        return CallFrames.typed(frames, ExecOutput.parser());
     }
 
     private static ExecOrder.Builder command(String... words) {

@@ -8,9 +8,6 @@ import dev.muster.api.CallAnnouncement;
 import dev.muster.api.CallFrame;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
-import dev.muster.api.ExecGrpc;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.Generation;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
@@ -24,6 +21,8 @@ import dev.muster.api.NodeStatus;
 import dev.muster.api.Peer;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
+import dev.muster.api.ReportVolumesRequest;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionMessage;
@@ -32,6 +31,7 @@ import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateNodeDescriptionResponse;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.UpdateTaskStatusResponse;
+import dev.muster.api.log.LogRuns;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.TlsContexts;
@@ -97,12 +97,6 @@ public final class FakeManager implements AutoCloseable {
     /** The streams of announcements that agents have opened. */
     public final BlockingQueue<StreamObserver<CallAnnouncement>> listeners = new LinkedBlockingQueue<>();
 
-    /** False for a manager that has only the legacy service. */
-    public volatile boolean hasChannel = true;
-
-    /** Conversations with nodes that accept a legacy call. */
-    public final BlockingQueue<Conversation<ExecInput, ExecOutput>> execs = new LinkedBlockingQueue<>();
-
     /** The connections that have been opened, and those that have ended. */
     public final AtomicInteger handshakes = new AtomicInteger();
 
@@ -149,7 +143,6 @@ public final class FakeManager implements AutoCloseable {
                 .addService(new Dispatcher())
                 .addService(new Broker())
                 .addService(new Calls())
-                .addService(new Exec())
                 .addService(follower)
                 .intercept(follower)
                 .executor(Executors.newVirtualThreadPerTaskExecutor())
@@ -308,6 +301,12 @@ public final class FakeManager implements AutoCloseable {
         }
 
         @Override
+        public void reportVolumes(ReportVolumesRequest request, StreamObserver<ReportVolumesResponse> response) {
+            response.onNext(ReportVolumesResponse.newBuilder().setStored(true).build());
+            response.onCompleted();
+        }
+
+        @Override
         public void updateNodeDescription(
                 UpdateNodeDescriptionRequest request, StreamObserver<UpdateNodeDescriptionResponse> response) {
             beforeDescribed.run();
@@ -328,7 +327,10 @@ public final class FakeManager implements AutoCloseable {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(PublishRequest request) {
-                    published.add(request);
+                    published.add(request.toBuilder()
+                            .clearMessages()
+                            .addAllMessages(LogRuns.restored(request.getMessagesList()))
+                            .build());
                 }
 
                 @Override
@@ -346,9 +348,7 @@ public final class FakeManager implements AutoCloseable {
     private final class Calls extends NodeChannelGrpc.NodeChannelImplBase {
         @Override
         public void listen(ListenRequest request, StreamObserver<CallAnnouncement> responses) {
-            if (!hasChannel) {
-                responses.onError(Status.UNIMPLEMENTED.asRuntimeException());
-            }
+
             listeners.add(responses);
         }
 
@@ -356,15 +356,6 @@ public final class FakeManager implements AutoCloseable {
         public StreamObserver<CallFrame> accept(StreamObserver<CallFrame> requests) {
             var conversation = GrpcConversation.<CallFrame, CallFrame>serve(requests);
             accepted.add(conversation);
-            return conversation.requests();
-        }
-    }
-
-    private final class Exec extends ExecGrpc.ExecImplBase {
-        @Override
-        public StreamObserver<ExecOutput> serve(StreamObserver<ExecInput> requests) {
-            var conversation = GrpcConversation.<ExecInput, ExecOutput>serve(requests);
-            execs.add(conversation);
             return conversation.requests();
         }
     }

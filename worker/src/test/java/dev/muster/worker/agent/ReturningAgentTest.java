@@ -136,7 +136,6 @@ class ReturningAgentTest {
         }
     }
 
-    /** An earlier version does not know what an agent says. */
     @Test
     void fullAssignmentsReplaceTheKeptOnes() {
         comeBack();

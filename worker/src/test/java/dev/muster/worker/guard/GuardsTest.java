@@ -216,7 +216,7 @@ class GuardsTest {
     }
 
     @Test
-    void aContainerOfAnEarlierVersionCannotBeGuarded() throws IOException {
+    void aContainerWithoutAParentCgroupCannotBeGuarded() throws IOException {
         try (var lab = new GuardLab(directory, LONG)) {
             var plain = Files.createDirectories(lab.cgroup.containers().resolve(lab.cgroup.containerId()));
             try {

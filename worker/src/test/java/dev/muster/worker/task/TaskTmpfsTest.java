@@ -81,21 +81,17 @@ class TaskTmpfsTest {
     }
 
     @Test
-    void aNetworkFileNamesItsContainerAndIsAlsoFoundWhereEarlierVersionsWroteIt() throws IOException {
+    void aNetworkFileNamesItsContainer() {
         var hostname = bind(lab.prepared(task(1, TASK_RUNNING, container().build())), "/etc/hostname")
                 .source();
         var top = directory.resolve("run/tasks").resolve(id(1)).resolve("network");
 
         assertThat(top.relativize(hostname)).hasToString("containers/" + ContainerIds.of(id(1)) + "/hostname");
         assertThat(lab.directories.networkFile(id(1), "hostname")).contains(hostname);
-
-        var old = Files.move(hostname, top.resolve("hostname"));
-        assertThat(lab.directories.networkFile(id(1), "hostname")).contains(old);
     }
 
-    /** As the first releases have left them. */
     @Test
-    void plainFilesOfAnEarlierVersionGoToo() throws IOException {
+    void plainFilesGoToo() throws IOException {
         var old = Files.createDirectories(directory.resolve("run/tasks").resolve(id(1)));
         Files.writeString(old.resolve("hosts"), "127.0.0.1 localhost");
 

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 public final class BuildCommand {
 
     /** The codes with which a cluster refuses a name for good, as opposed to failing just now. */
-    private static final Set<String> REFUSALS =
-            Set.of("failed_precondition", "invalid_argument", "permission_denied", "not_found", "unimplemented");
+    private static final Set<String> REFUSALS = Set.of("failed_precondition", "invalid_argument", "permission_denied");
 
     private final Invocation invocation;
     private final BuildSession session;

@@ -138,21 +138,14 @@ final class BuildSession {
         return digest;
     }
 
-    /** False where it cannot be known: on a worker, and with managers that share no images yet. */
+    /** False on a worker, which cannot know it. */
     boolean isShared(ImageReference name) {
-        try {
-            return node.self().getControlAvailable()
-                    && invocation
-                            .call(ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance())
-                            .getEntriesList()
-                            .stream()
-                            .flatMap(entry -> entry.getNamesList().stream())
-                            .anyMatch(shared -> shared.getId().equals(name.toString()));
-        } catch (DaemonFailure failure) {
-            if (failure.isNotFound() || failure.code().equals("unimplemented")) {
-                return false;
-            }
-            throw failure;
-        }
+        return node.self().getControlAvailable()
+                && invocation
+                        .call(ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance())
+                        .getEntriesList()
+                        .stream()
+                        .flatMap(entry -> entry.getNamesList().stream())
+                        .anyMatch(shared -> shared.getId().equals(name.toString()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.muster.cli.command;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
@@ -10,11 +9,9 @@ import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
-import dev.muster.api.container.DeviceRequests;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.transport.Daemon;
 import java.util.List;
@@ -28,15 +25,6 @@ public final class Queries {
     public static Cluster cluster(Invocation invocation) {
         var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
         return invocation.call(ControlCalls.getCluster(), request).getCluster();
-    }
-
-    /** Fails if the cluster is too old for the devices of these services: an older leader would start them without. */
-    public static void requireDevices(Invocation invocation, List<ServiceSpec> services) {
-        if (services.stream()
-                        .anyMatch(service -> service.getTask().getContainer().getDeviceRequestsCount() > 0)
-                && cluster(invocation).getFeatureLevel() < FeatureLevel.V0_2_0) {
-            throw new CommandFailure(FeatureLevel.required(DeviceRequests.FEATURE, FeatureLevel.V0_2_0));
-        }
     }
 
     /** The nodes of these tasks. */

@@ -3,13 +3,11 @@ package dev.muster.cli.container;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.call.NodeCalls;
-import dev.muster.api.container.DeviceRequests;
 import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.command.Queries;
 import dev.muster.cli.image.ImageTransfers;
 import dev.muster.cli.transport.DaemonFailure;
 import java.io.IOException;
@@ -85,10 +83,7 @@ final class RunCommands {
     }
 
     private static CreateContainerResponse withImage(Invocation invocation, StandaloneSpec spec) {
-        if (spec.getContainer().getDeviceRequestsCount() > 0
-                && Queries.self(invocation.daemon()).getCdiDirsCount() == 0) {
-            throw new CommandFailure("this daemon is too old for " + DeviceRequests.FEATURE + ": upgrade it");
-        }
+
         var image = spec.getContainer().getImage();
         if (!invocation.text("pull").equals("always")) {
             try {

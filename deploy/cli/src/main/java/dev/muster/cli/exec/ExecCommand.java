@@ -175,7 +175,7 @@ public final class ExecCommand {
                 case END -> {
                     return output.getEnd();
                 }
-                case ID, STARTED, VOLUMES, HEAD, OUTPUT_NOT_SET -> {}
+                case STARTED, OUTPUT_NOT_SET -> {}
             }
         }
         throw new IOException("its exit status is unknown");

@@ -12,7 +12,6 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.StorageProgress;
 import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
-import java.util.Optional;
 
 /** The volumes of a node that is drained or removed. */
 final class DrainedVolumes {
@@ -46,26 +45,20 @@ final class DrainedVolumes {
                         + ". To move the volumes, run: muster node update --availability drain --move-volumes "
                         + name);
             }
-        } catch (DaemonFailure _) {
-            // A manager of an earlier version does not know the call.
-            if (node.getDescription().getVolumesCount() > 0) {
-                invocation.warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
-            }
+        } catch (DaemonFailure failure) {
+            invocation.warn("Cannot tell whether tasks are waiting for their volumes on " + name + ": "
+                    + failure.daemonMessage());
         }
     }
 
     /** To be asked before the drain, which sends these tasks elsewhere. */
     static List<String> startingEmpty(Invocation invocation, String name) {
-        return warnings(invocation, name)
-                .orElse(LeavingWarnings.getDefaultInstance())
-                .getDrainList();
+        return warnings(invocation, name).getDrainList();
     }
 
     /** Says what becomes of the node's data, if it has any. A person is asked. */
     static void warnOfRemoval(Invocation invocation, String name) {
-        var lines = warnings(invocation, name)
-                .<List<String>>map(LeavingWarnings::getRemovalList)
-                .orElseGet(() -> reportedVolumes(invocation, name));
+        var lines = warnings(invocation, name).getRemovalList();
         if (!lines.isEmpty() && Consent.isNeeded(invocation)) {
             Consent.require(invocation, lines, "Remove " + name + "?");
         } else {
@@ -73,28 +66,9 @@ final class DrainedVolumes {
         }
     }
 
-    private static List<String> reportedVolumes(Invocation invocation, String name) {
-        try {
-            var volumes = NodeNames.get(invocation, name).getDescription().getVolumesList();
-            return volumes.isEmpty()
-                    ? List.of()
-                    : List.of(name + " has data in the volumes " + String.join(", ", volumes)
-                            + ". Tasks that still use it will wait, or start with empty volumes");
-        } catch (DaemonFailure _) {
-            // The removal fails in the same way, and says so.
-            return List.of();
-        }
-    }
-
-    /** Empty if the manager is of an earlier version, or knows no such node. */
-    private static Optional<LeavingWarnings> warnings(Invocation invocation, String name) {
-        try {
-            var request = ListStorageRequest.newBuilder()
-                    .setLeavingNode(NodeNames.get(invocation, name).getId());
-            var storage = invocation.call(StorageCalls.listStorage(), request.build());
-            return storage.hasLeaving() ? Optional.of(storage.getLeaving()) : Optional.empty();
-        } catch (DaemonFailure _) {
-            return Optional.empty();
-        }
+    private static LeavingWarnings warnings(Invocation invocation, String name) {
+        var request = ListStorageRequest.newBuilder()
+                .setLeavingNode(NodeNames.get(invocation, name).getId());
+        return invocation.call(StorageCalls.listStorage(), request.build()).getLeaving();
     }
 }

@@ -54,9 +54,7 @@ final class NodeUpdate {
             throw new CommandFailure("--move-volumes needs --availability drain");
         }
         var timeout = timeout(invocation, availability);
-        if (timeout.isPresent()) {
-            new NodeWait(invocation, NodeNames.get(invocation, name), name).requireSupport();
-        }
+
         if (invocation.is("move-volumes")) {
             // Wrong flags are refused before anything moves.
             DrainedVolumes.move(

@@ -85,8 +85,7 @@ public final class PortCheck {
                 case "invalid_argument", "failed_precondition" -> {
                     return new Findings(List.of(failure.daemonMessage()), List.of());
                 }
-                case "not_found" ->
-                    chosen.forEach(node -> findings.notTested(node, "the manager or the host runs an older version"));
+
                 case "unimplemented" -> chosen.forEach(node -> findings.notTested(node, failure.daemonMessage()));
                 default -> throw failure;
             }

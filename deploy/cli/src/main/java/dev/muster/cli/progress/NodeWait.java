@@ -31,16 +31,6 @@ public final class NodeWait {
         this.name = name;
     }
 
-    /** Fails if the managers could not tell the progress, so that nothing is changed in vain. */
-    public void requireSupport() {
-        try {
-            progress();
-        } catch (DaemonFailure failure) {
-            throw new CommandFailure("cannot wait for node " + name + ": " + failure.getMessage()
-                    + "\n--detach=false needs a manager of version 0.3 or later. The node was not changed.");
-        }
-    }
-
     /** For a drain that is not waited for: says which tasks stay until another member is back. */
     public void warnOfHeldTasks() {
         try {
@@ -48,8 +38,8 @@ public final class NodeWait {
                     .filter(GetNodeProgressResponse.Wait::getUnlimited)
                     .forEach(wait -> invocation.warn(
                             ShownText.line(wait.getName() + " keeps running on " + name + ", and " + wait.getText())));
-        } catch (DaemonFailure _) {
-            // A manager of an earlier version holds no task back.
+        } catch (DaemonFailure failure) {
+            invocation.warn("Cannot tell whether tasks keep running on " + name + ": " + failure.daemonMessage());
         }
     }
 

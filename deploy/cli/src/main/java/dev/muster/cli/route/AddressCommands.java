@@ -1,6 +1,5 @@
 package dev.muster.cli.route;
 
-import com.google.protobuf.MessageLite;
 import dev.muster.api.AddressSpec;
 import dev.muster.api.AddressStatus;
 import dev.muster.api.CreateAddressRequest;
@@ -15,9 +14,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
-import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.Sleep;
-import dev.muster.rpc.Call;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -66,8 +63,8 @@ public final class AddressCommands {
                         invocation.operands().subList(1, invocation.operands().size()))
                 .addAllConstraints(invocation.list("constraint"))
                 .setHook(invocation.text("hook"));
-        var name = call(
-                        invocation,
+        var name = invocation
+                .call(
                         AddressCalls.create(),
                         CreateAddressRequest.newBuilder().setSpec(spec).build())
                 .getSpec()
@@ -155,8 +152,8 @@ public final class AddressCommands {
     }
 
     private static void remove(Invocation invocation, String name) {
-        var spec = call(
-                        invocation,
+        var spec = invocation
+                .call(
                         AddressCalls.remove(),
                         RemoveAddressRequest.newBuilder().setName(name).build())
                 .getSpec();
@@ -168,19 +165,8 @@ public final class AddressCommands {
     }
 
     private static List<AddressStatus> fetch(Invocation invocation) {
-        return call(invocation, AddressCalls.list(), ListAddressesRequest.getDefaultInstance())
+        return invocation
+                .call(AddressCalls.list(), ListAddressesRequest.getDefaultInstance())
                 .getAddressesList();
-    }
-
-    private static <Q extends MessageLite, R extends MessageLite> R call(
-            Invocation invocation, Call<Q, R> call, Q request) {
-        try {
-            return invocation.call(call, request);
-        } catch (DaemonFailure failure) {
-            if (failure.code().equals("unimplemented") || failure.isUnknownCall()) {
-                throw new CommandFailure("this daemon is too old for floating addresses: upgrade Muster on all nodes");
-            }
-            throw failure;
-        }
     }
 }

@@ -13,7 +13,6 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
-import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
 
 /** The commands of {@code muster route}. They only read: a route is a label of its service. */
@@ -39,18 +38,11 @@ public final class RouteCommands {
                         RouteCommands::root));
     }
 
-    /** The routes of these services, or all routes if none is given. Fails if the daemon is too old to have routes. */
+    /** The routes of these services, or all routes if none is given. */
     public static ListRoutesResponse fetch(Invocation invocation, List<String> services) {
-        try {
-            return invocation.call(
-                    RouteCalls.listRoutes(),
-                    ListRoutesRequest.newBuilder().addAllServices(services).build());
-        } catch (DaemonFailure failure) {
-            if (failure.code().equals("unimplemented") || failure.isUnknownCall()) {
-                throw new CommandFailure("this daemon is too old for routes: upgrade Muster on all nodes");
-            }
-            throw failure;
-        }
+        return invocation.call(
+                RouteCalls.listRoutes(),
+                ListRoutesRequest.newBuilder().addAllServices(services).build());
     }
 
     private static void list(Invocation invocation) {

@@ -4,7 +4,6 @@ import dev.muster.api.RouteStatus;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.text.ShownText;
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -50,7 +49,7 @@ public final class RouteNotes {
             return names.isEmpty()
                     ? List.of()
                     : RouteCommands.fetch(invocation, names).getRoutesList();
-        } catch (CommandFailure | DaemonFailure | UnreachableFailure failure) {
+        } catch (DaemonFailure | UnreachableFailure failure) {
             invocation.warn("warning: cannot show the routes: " + failure.getMessage());
             return List.of();
         }

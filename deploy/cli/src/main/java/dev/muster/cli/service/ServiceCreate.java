@@ -6,7 +6,6 @@ import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.command.Queries;
 import dev.muster.cli.progress.Progress;
 import dev.muster.cli.route.RouteNotes;
 import java.util.List;
@@ -19,7 +18,6 @@ final class ServiceCreate {
     static void run(Invocation invocation) {
         warnOfFlagsAfterTheImage(invocation);
         var spec = new SpecFromFlags(invocation.arguments(), invocation.console()).build();
-        Queries.requireDevices(invocation, List.of(spec));
         CreateServiceRequest.Builder request = CreateServiceRequest.newBuilder()
                 .setShowsConsequences(true)
                 .setSpec(spec)

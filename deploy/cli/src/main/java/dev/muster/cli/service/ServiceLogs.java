@@ -7,7 +7,6 @@ import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.log.LogOrder;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.TimeFlag;
@@ -26,9 +25,6 @@ final class ServiceLogs {
 
     private final Invocation invocation;
     private final LogPrefixes prefixes;
-
-    /** Whether the daemon is known to support all options: an earlier version ignores some. */
-    private boolean searched;
 
     private boolean printed;
 
@@ -63,11 +59,10 @@ final class ServiceLogs {
         if (target.tty() && !invocation.is("raw")) {
             throw new CommandFailure("tty service logs only supported with --raw");
         }
-        var options = options();
-        searched = !LogOrder.isNew(options);
+
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(target.selector())
-                .setOptions(options)
+                .setOptions(options())
                 .build();
         invocation.daemon().stream(ControlCalls.serviceLogs(), request, this::print);
     }
@@ -108,11 +103,7 @@ final class ServiceLogs {
     }
 
     private void print(ServiceLogsResponse response) {
-        searched |= response.getSearched();
-        if (!searched && response.getMessagesCount() > 0) {
-            throw new CommandFailure(
-                    "the daemon runs an older version of Muster, which does not support --grep and --until");
-        }
+
         PrintStream last = invocation.console().out();
         for (LogMessage message : response.getMessagesList()) {
             PrintStream out = message.getStream() == LogStream.LOG_STDERR

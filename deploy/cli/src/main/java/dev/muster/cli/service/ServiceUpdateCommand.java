@@ -14,7 +14,6 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
@@ -47,7 +46,6 @@ final class ServiceUpdateCommand {
         var update =
                 new SpecUpdate(invocation.arguments(), invocation.console(), network -> networkId(invocation, network));
         ServiceSpec spec = update.apply(service.getSpec());
-        Queries.requireDevices(invocation, List.of(spec));
         boolean newImage = invocation.has("image");
         UpdateServiceRequest.Builder request = UpdateServiceRequest.newBuilder()
                 .setId(service.getId())

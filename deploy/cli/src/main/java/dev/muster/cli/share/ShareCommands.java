@@ -113,8 +113,7 @@ public final class ShareCommands {
         }
         Prune.confirm(
                 invocation, "image", " all shared images without a name that no service runs or can roll back to.");
-        var pruned =
-                Sharing.call(invocation, ImageCalls.pruneSharedImages(), PruneSharedImagesRequest.getDefaultInstance());
+        var pruned = invocation.call(ImageCalls.pruneSharedImages(), PruneSharedImagesRequest.getDefaultInstance());
         Prune.print(
                 invocation.console(),
                 "Deleted Images:",
@@ -142,8 +141,8 @@ public final class ShareCommands {
         var request = UnshareImageRequest.newBuilder()
                 .setName(name)
                 .setDigest(reference.digest().orElse(""));
-        var services = Sharing.call(invocation, ImageCalls.unshareImage(), request.build())
-                .getServicesList();
+        var services =
+                invocation.call(ImageCalls.unshareImage(), request.build()).getServicesList();
         invocation.print("Unshared: " + name);
         if (!services.isEmpty()) {
             invocation.warn("The image is kept for " + String.join(", ", services)

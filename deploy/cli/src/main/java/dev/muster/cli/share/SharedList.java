@@ -51,8 +51,7 @@ public final class SharedList {
 
     public static void run(Invocation invocation) {
         Predicate<Line> wanted = filter(invocation);
-        var list =
-                Sharing.call(invocation, ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance());
+        var list = invocation.call(ImageCalls.listSharedImages(), ListSharedImagesRequest.getDefaultInstance());
         List<Line> lines = list.getEntriesList().stream()
                 .flatMap(entry -> (entry.getNamesCount() == 0
                                 ? Stream.of(SharedName.getDefaultInstance())

@@ -1,6 +1,5 @@
 package dev.muster.cli.share;
 
-import com.google.protobuf.MessageLite;
 import dev.muster.api.Blob;
 import dev.muster.api.FindLayersRequest;
 import dev.muster.api.ShareImageRequest;
@@ -9,11 +8,9 @@ import dev.muster.api.call.ImageCalls;
 import dev.muster.api.image.ImageReference;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.DurationText;
 import dev.muster.host.SizeText;
 import dev.muster.oci.ArchivedImage;
-import dev.muster.rpc.Call;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +47,7 @@ public final class Sharing {
 
     /** The same for an image that is yet to be built, and so has no signature. */
     public void checkNewBuild(String name) {
-        call(
-                invocation,
+        invocation.call(
                 ImageCalls.findLayers(),
                 FindLayersRequest.newBuilder()
                         .setName(tagged(name))
@@ -151,7 +147,7 @@ public final class Sharing {
     private List<Blob> find(String name, List<ArchivedImage.Layer> layers) {
         var request = FindLayersRequest.newBuilder().setName(tagged(name));
         layers.forEach(layer -> request.addDiffIds(layer.diffId()));
-        return call(invocation, ImageCalls.findLayers(), request.build()).getLayersList();
+        return invocation.call(ImageCalls.findLayers(), request.build()).getLayersList();
     }
 
     private static String summary(ShareImageResponse response, List<Blob> sent, int layers) {
@@ -182,21 +178,6 @@ public final class Sharing {
             return ImageReference.parse(name);
         } catch (IllegalArgumentException failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));
-        }
-    }
-
-    /** Makes a call that earlier versions do not have. */
-    static <Q extends MessageLite, R extends MessageLite> R call(Invocation invocation, Call<Q, R> call, Q request) {
-        try {
-            return invocation.call(call, request);
-        } catch (DaemonFailure failure) {
-            if (failure.isUnknownCall()) {
-                throw new DaemonFailure(
-                        "unimplemented",
-                        "this daemon runs an older version, which does not support shared images: upgrade the cluster,"
-                                + " or use a registry");
-            }
-            throw failure;
         }
     }
 }

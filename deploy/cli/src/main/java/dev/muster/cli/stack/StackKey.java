@@ -72,11 +72,7 @@ final class StackKey {
                 if (failure.code().equals("invalid_argument")) {
                     throw new IOException(failure.daemonMessage(), failure);
                 }
-                if (failure.isNotFound() || failure.code().equals("unimplemented")) {
-                    throw new IOException(
-                            "it is encrypted, and the cluster is too old to decrypt it: upgrade Muster, or use --strict-swarm",
-                            failure);
-                }
+
                 throw new CommandFailure("could not decrypt " + request.getPath() + ": " + failure.getMessage());
             }
         });

@@ -10,7 +10,6 @@ import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.service.ServiceList;
-import dev.muster.cli.transport.DaemonFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,17 +51,9 @@ final class StackList {
     }
 
     private static List<Entry> followed(Invocation invocation) {
-        try {
-            return invocation
-                    .call(FollowCalls.list(), ListFollowedStacksRequest.getDefaultInstance())
-                    .getEntriesList();
-        } catch (DaemonFailure failure) {
-            // An older daemon does not know the call.
-            if (failure.isNotFound() || failure.code().equals("unimplemented")) {
-                return List.of();
-            }
-            throw failure;
-        }
+        return invocation
+                .call(FollowCalls.list(), ListFollowedStacksRequest.getDefaultInstance())
+                .getEntriesList();
     }
 
     private static Row with(Row row, Entry entry) {

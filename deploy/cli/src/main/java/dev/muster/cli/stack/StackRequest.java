@@ -64,7 +64,6 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         StackResult.Parsed parsed = parsed(reading.result());
         parsed.warnings().forEach(invocation::warn);
         checkManager(invocation);
-        Queries.requireDevices(invocation, parsed.specs().getServicesList());
         ApplyStackRequest.Builder request = ApplyStackRequest.newBuilder()
                 .setStack(parsed.specs())
                 .setPrune(invocation.is("prune"))
@@ -104,10 +103,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
             invocation.warn("Not building " + String.join(", ", builds.services()) + ": use --build for that");
         }
-        if (request.getStack().getBuildOnlyCount() > 0) {
-            // An earlier leader would look for these images at Docker Hub.
-            buildPlan(invocation);
-        }
+
         return this;
     }
 
@@ -120,11 +116,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
                         .setPlanBuilds(true)
                         .setResolveImage(ResolveImage.NEVER)
                         .build());
-        if (!response.hasBuildPlan()) {
-            throw new CommandFailure(
-                    "the cluster runs an older version, which does not support build sections: upgrade it, or push the"
-                            + " images to a registry and specify them with `image:`");
-        }
+
         return response.getBuildPlan();
     }
 

@@ -78,15 +78,13 @@ final class SwarmBackup {
         }
     }
 
-    /** The backup is good whether or not the cluster records it. An older daemon does not have the call. */
+    /** The backup is good whether or not the cluster records it. */
     private static void confirm(Invocation invocation) {
         try {
             invocation.call(NodeCalls.confirmBackup(), ConfirmBackupRequest.getDefaultInstance());
         } catch (DaemonFailure | UnreachableFailure failure) {
-            if (!(failure instanceof DaemonFailure refused
-                    && (refused.isNotFound() || refused.code().equals("unimplemented")))) {
-                invocation.warn("The backup is complete, but the dashboard may not show it: " + failure.getMessage());
-            }
+
+            invocation.warn("The backup is complete, but the dashboard may not show it: " + failure.getMessage());
         }
     }
 

@@ -1,36 +1,18 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.route.RouteCommands;
 import dev.muster.cli.route.RouteNotes;
-import java.util.List;
-import java.util.Map;
 
 /** {@code swarm update}: changes the given settings and keeps the others. */
 final class SwarmUpdate {
-
-    /** The feature levels of the settings that an older daemon would accept and ignore. */
-    private static final Map<String, Integer> LEVELS = Map.of(
-            "notify",
-            FeatureLevel.V0_1_0,
-            "notify-heartbeat",
-            FeatureLevel.V0_3_0,
-            "acme-eab-secret",
-            FeatureLevel.V0_2_0,
-            "route-max-header-size",
-            FeatureLevel.V0_2_0,
-            "route-proxy-protocol",
-            FeatureLevel.V0_2_0);
 
     private SwarmUpdate() {}
 
@@ -78,21 +60,12 @@ final class SwarmUpdate {
         ExternalCaFlag.apply(flags, spec, "");
         if (flags.has("notify")) {
             spec.setNotifySecret(String.join(",", flags.list("notify")));
-            if (spec.getNotifySecret().contains(",") && cluster.getFeatureLevel() < FeatureLevel.V0_3_0) {
-                throw new CommandFailure(FeatureLevel.required("more than one --notify", FeatureLevel.V0_3_0));
-            }
         }
         flags.find("notify-heartbeat").ifPresent(spec::setNotifyHeartbeatSecret);
-        LEVELS.forEach((flag, level) -> {
-            if (flags.has(flag) && cluster.getFeatureLevel() < level) {
-                throw new CommandFailure(FeatureLevel.required("--" + flag, level));
-            }
-        });
+
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
             RouteFlags.warnings(flags).forEach(invocation::warn);
-            // An older daemon would accept the settings and ignore them, but it refuses this call.
-            RouteCommands.fetch(invocation, List.of());
         }
         send(invocation, cluster, UpdateClusterRequest.newBuilder().setSpec(spec));
         return spec.getAutolock() && !cluster.getSpec().getAutolock();

@@ -4,7 +4,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.LocalNodeState;
-import dev.muster.api.Node;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ProgramVersion;
@@ -14,7 +13,6 @@ import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.host.HeartbeatPlan;
 import dev.muster.cli.json.Json;
@@ -63,7 +61,7 @@ public final class InfoCommand {
         }
         Outline out = new Outline();
         engine(out, node);
-        swarm(out, node, invocation);
+        swarm(out, node);
         host(out, node);
         invocation.console().out().print(out);
         node.getWarningsList()
@@ -91,7 +89,7 @@ public final class InfoCommand {
         }
     }
 
-    private static void swarm(Outline out, NodeInfoResponse node, Invocation invocation) {
+    private static void swarm(Outline out, NodeInfoResponse node) {
         String state = LetterCase.lower(node.getState().name().substring("LOCAL_".length()));
         out.plain(" Swarm: " + state);
         if (node.getState() == LocalNodeState.LOCAL_INACTIVE || node.getState() == LocalNodeState.LOCAL_LOCKED) {
@@ -104,10 +102,6 @@ public final class InfoCommand {
         out.plain("  Is Manager: " + node.getControlAvailable());
         if (!node.getCluster().getId().isEmpty()) {
             cluster(out, node.getCluster(), node.getManagers(), node.getNodes());
-        } else if (!node.hasCluster()
-                && node.getControlAvailable()
-                && node.getError().isEmpty()) {
-            ofOlderDaemon(out, invocation);
         }
         out.plain("  Node Address: " + node.getNodeAddress());
         List<String> managers = node.getRemoteManagersList().stream()
@@ -118,14 +112,6 @@ public final class InfoCommand {
             out.plain("  Manager Addresses:");
             managers.forEach(address -> out.plain("   " + address));
         }
-    }
-
-    /** For a daemon that was not restarted after the command was upgraded: asks the managers through it. */
-    private static void ofOlderDaemon(Outline out, Invocation invocation) {
-        Cluster cluster = Queries.cluster(invocation);
-        List<Node> nodes = Queries.nodes(invocation.daemon());
-        int managers = (int) nodes.stream().filter(Node::hasManagerStatus).count();
-        cluster(out, cluster, managers, nodes.size());
     }
 
     private static void cluster(Outline out, Cluster cluster, int managers, int nodes) {

@@ -37,14 +37,12 @@ final class DataQuestions {
         if (!Consent.isNeeded(invocation)) {
             return call.get();
         }
-        var preview = preview(invocation, request.build());
+        var preview = invocation.call(StorageCalls.previewStorage(), request.build());
         // A node may be marked as down a moment later, and then the call would replace data without a question.
-        if (request.hasRestore()
-                && preview.filter(one -> one.getOperationsCount() == 0).isPresent()) {
-            return preview.get();
+        if (request.hasRestore() && preview.getOperationsCount() == 0) {
+            return preview;
         }
-        var shown = preview.map(DataQuestions::consequences)
-                .orElse(List.of("Tasks may get other data than they have now. This daemon is too old to tell which."));
+        var shown = consequences(preview);
         if (!shown.isEmpty()) {
             Consent.require(invocation, shown, question);
         }
@@ -58,18 +56,6 @@ final class DataQuestions {
     /** An age in parentheses has grown while the person was reading. */
     private static String withoutAge(String warning) {
         return warning.replaceAll("\\(.*?\\)", "");
-    }
-
-    /** Empty if the daemon is of an earlier version. */
-    private static Optional<StorageResponse> preview(Invocation invocation, PreviewStorageRequest request) {
-        try {
-            return Optional.of(invocation.call(StorageCalls.previewStorage(), request));
-        } catch (DaemonFailure failure) {
-            if (!failure.isUnknownCall()) {
-                throw failure;
-            }
-            return Optional.empty();
-        }
     }
 
     /** An adoption without warnings only confirms the data that the volume has. */

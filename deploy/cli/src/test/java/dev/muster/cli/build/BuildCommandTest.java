@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.ListSharedImagesResponse;
-import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ImageCalls;
 import dev.muster.cli.Program;
 import dev.muster.cli.Run;
@@ -144,14 +143,6 @@ class BuildCommandTest {
         assertThat(run.err()).contains(message);
         assertThat(lab.shares).isEmpty();
         assertThat(lab.deploys).isEmpty();
-    }
-
-    @Test
-    void anEarlierLeaderGetsNoMadeUpName() {
-        lab.daemon.on(ControlCalls.applyStack(), "");
-        assertThat(lab.run("stack deploy -c - s", "services: {a: {build: .}}").err())
-                .contains("older version");
-        assertThat(lab.daemon.sent(ControlCalls.applyStack()).getDryRun()).isTrue();
     }
 
     @Test

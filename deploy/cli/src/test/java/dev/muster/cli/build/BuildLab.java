@@ -56,6 +56,7 @@ final class BuildLab implements AutoCloseable {
                                 .setArchitecture("x86_64")
                                 .build())
                 .on(ControlCalls.listServices(), "")
+                .on(ImageCalls.listSharedImages(), "")
                 .answer(ControlCalls.applyStack(), this::apply)
                 .answer(ImageCalls.findLayers(), request -> {
                     var found = FindLayersResponse.newBuilder();

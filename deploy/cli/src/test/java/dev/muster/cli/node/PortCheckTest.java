@@ -159,7 +159,7 @@ class PortCheckTest {
     void nodesThatAreDownOrCannotAnswerAreNamedAsNotTested() {
         nodes.add(node(3, "NODE_READY", "role: ROLE_MANAGER"));
         IntStream.range(4, 10).forEach(number -> nodes.add(node(number, "NODE_DOWN", "")));
-        reports.put("n2", "not_tested: \"an earlier version\"");
+        reports.put("n2", "not_tested: \"no answer\"");
         hostReports(fault("NOT_ARRIVED", 2, 4889));
         var findings = check(ROLE_WORKER);
         assertThat(findings.errors()).isEmpty();
@@ -167,16 +167,7 @@ class PortCheckTest {
                 .containsExactly(
                         "the ports were not tested with node-3, node-4, node-5, node-6, node-7 and 2 more:"
                                 + " down or unreachable",
-                        "the ports were not tested with node-2: an earlier version");
-    }
-
-    @Test
-    void aManagerOfAnEarlierVersionTestsNothing() {
-        manager.refuse(ControlCalls.probeNewHost(), 404, "not_found", "page not found");
-        assertThat(check(ROLE_WORKER).warnings())
-                .containsExactly(
-                        "the ports were not tested with node-1 and node-2: the manager or the host runs an older"
-                                + " version");
+                        "the ports were not tested with node-2: no answer");
     }
 
     @Test

@@ -259,14 +259,10 @@ class SharingTest {
     }
 
     @Test
-    void aFullDiskAWorkerAndAnOlderDaemonAreNotTriedAgain() throws IOException {
+    void aFullDiskAndAWorkerAreNotTriedAgain() throws IOException {
         manager.daemon.refuse(ImageCalls.uploadLayer(), 429, "resource_exhausted", "no space");
         assertThat(refusal(saved("app:1", ONE))).endsWith("no space\n").hasLineCount(1);
         manager.daemon.refuse(ImageCalls.findLayers(), 503, "unavailable", "This node is not a swarm manager.");
         assertThat(refusal(saved("app:1", ONE))).contains("not a swarm manager").hasLineCount(1);
-        manager.daemon.refuse(ImageCalls.findLayers(), 404, "", "page not found");
-        assertThat(refusal(saved("app:1", ONE)))
-                .contains("runs an older version")
-                .hasLineCount(1);
     }
 }

@@ -86,10 +86,8 @@ public record DockerContainers(
             return found.map(one -> {
                 Execs.check(order);
                 var local = new Local(containers.running(one.id()).task());
-                return local.exec(order.toBuilder()
-                        .setTask(local.task().getId())
-                        .clearRequest()
-                        .build());
+                return local.exec(
+                        order.toBuilder().setTask(local.task().getId()).build());
             });
         } catch (ContainerFailure e) {
             throw new RpcFailure(RpcCode.FAILED_PRECONDITION, String.valueOf(e.getMessage()));

@@ -184,7 +184,7 @@ final class ExecSession {
             case END -> write(output.getEnd(), frames);
             // A keep-alive: only sending shows whether the client is still connected.
             case OUTPUT_NOT_SET -> frames.write(StreamFrames.OUTPUT);
-            case ID, STARTED, VOLUMES, HEAD -> {}
+            case STARTED -> {}
         }
     }
 

@@ -38,7 +38,6 @@ import dev.muster.manager.monitoring.metrics.TaskWatch;
 import dev.muster.manager.monitoring.notify.Receivers;
 import dev.muster.manager.node.channel.CallRouter;
 import dev.muster.manager.node.channel.ChannelEndpoint;
-import dev.muster.manager.node.channel.LegacyExecEndpoint;
 import dev.muster.manager.node.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.node.logs.LogBroker;
 import dev.muster.manager.node.logs.LogBrokerEndpoint;
@@ -133,9 +132,7 @@ public final class ManagerNode implements AutoCloseable {
                 clock, sources.nanoTime(), sources.random().split(), otherLeader, reads::read, usages::report);
         this.usage = new ClusterUsage(usages, new UsageLink(link), clock, sources.nanoTime());
         this.health = new HealthCache(usage::latest, clock);
-        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
-        var calls =
-                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
+        var calls = new ChannelEndpoint(dispatcher::isCurrent, states, sources.nanoTime(), sources.secureRandom());
         var nodes = new CallRouter(link::channel, calls);
         var work = new LeaderWork(
                 config, tls, context, members, dataKeys, dispatcher, logs, nodes, tasks, usages, health, firstTerm);
@@ -177,8 +174,7 @@ public final class ManagerNode implements AutoCloseable {
                                         new UsageEndpoint(usages, dispatcher::serves),
                                         dispatcher,
                                         new LogBrokerEndpoint(logs, dispatcher::isCurrent),
-                                        calls,
-                                        legacy))
+                                        calls))
                         .toList());
     }
 

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.LogMessage;
-import dev.muster.api.LogPlace;
 import dev.muster.api.log.LogOrder;
 import java.util.Comparator;
 import java.util.List;
@@ -13,16 +12,12 @@ import java.util.PriorityQueue;
  * thread.
  */
 final class NewestLines {
-    /** @param number counts in order of arrival, because agents of earlier versions send no positions */
-    private record Line(LogPlace place, long number, LogMessage message) {}
-
-    private static final Comparator<Line> ORDER =
-            Comparator.comparing(Line::place, LogOrder.PLACES).thenComparingLong(Line::number);
+    private static final Comparator<LogMessage> ORDER = Comparator.comparing(LogOrder::of, LogOrder.PLACES);
 
     private final int maxLines;
     private final long maxBytes;
-    private final PriorityQueue<Line> lines = new PriorityQueue<>(ORDER);
-    private Optional<Line> lastLeftOut = Optional.empty();
+    private final PriorityQueue<LogMessage> lines = new PriorityQueue<>(ORDER);
+    private Optional<LogMessage> lastLeftOut = Optional.empty();
     private long bytes;
     private long taken;
 
@@ -31,23 +26,23 @@ final class NewestLines {
         this.maxBytes = maxBytes;
     }
 
-    void add(LogMessage message) {
-        var line = new Line(LogOrder.of(message), taken++, message);
+    void add(LogMessage line) {
+        taken++;
         if (lastLeftOut.filter(last -> ORDER.compare(line, last) < 0).isPresent()) {
             return;
         }
         lines.add(line);
-        bytes += message.getLine().size();
+        bytes += line.getLine().size();
         while (lines.size() > maxLines || bytes > maxBytes) {
-            Line oldest = lines.remove();
-            bytes -= oldest.message().getLine().size();
+            LogMessage oldest = lines.remove();
+            bytes -= oldest.getLine().size();
             lastLeftOut = Optional.of(oldest);
         }
     }
 
     /** From the oldest to the newest. */
     List<LogMessage> inOrder() {
-        return lines.stream().sorted(ORDER).map(Line::message).toList();
+        return lines.stream().sorted(ORDER).toList();
     }
 
     /** Whether older lines were dropped. */

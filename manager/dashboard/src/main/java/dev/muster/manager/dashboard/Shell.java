@@ -172,7 +172,7 @@ final class Shell {
                         output.getEnd().getExitCode(),
                         "error",
                         output.getEnd().getError()));
-            case ID, VOLUMES, HEAD, OUTPUT_NOT_SET -> {}
+            case OUTPUT_NOT_SET -> {}
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.muster.api.log;
 
 import dev.muster.api.LogMessage;
-import dev.muster.api.LogOptions;
 import dev.muster.api.LogPlace;
 import dev.muster.api.LogSelector;
 import dev.muster.api.Timestamps;
@@ -28,20 +27,8 @@ public final class LogOrder {
                 .build();
     }
 
-    /**
-     * Whether the selector restricts services or tasks to nodes. Earlier versions would instead add all tasks of these
-     * nodes.
-     */
+    /** Whether the selector restricts services or tasks to nodes. */
     public static boolean isNarrowed(LogSelector selector) {
         return selector.getNodeIdsCount() > 0 && selector.getServiceIdsCount() + selector.getTaskIdsCount() > 0;
-    }
-
-    /** Whether there are options that earlier versions would ignore, so that they would return the wrong lines. */
-    public static boolean isNew(LogOptions options) {
-        return options.hasUntil()
-                || !options.getPattern().isEmpty()
-                || options.getAround() > 0
-                || options.hasBefore()
-                || options.getAfterCount() > 0;
     }
 }

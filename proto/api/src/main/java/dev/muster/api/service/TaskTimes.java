@@ -45,8 +45,8 @@ public final class TaskTimes {
     }
 
     /**
-     * A node's report with all times that are known. Nodes of earlier versions report none. While the state stays the
-     * same, so do the times: they alone are no reason to write.
+     * A node's report with all times that are known. While the state stays the same, so do the times:
+     * they alone are no reason to write.
      */
     public static TaskStatus merged(TaskStatus known, TaskStatus report) {
         boolean same = known.getState() == report.getState();

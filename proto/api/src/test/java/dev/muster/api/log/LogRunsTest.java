@@ -18,6 +18,6 @@ class LogRunsTest {
         var sent = LogRuns.shortened(messages);
         assertThat(sent).map(LogMessage::hasContext).containsExactly(true, false, true, true, false);
         assertThat(LogRuns.restored(sent)).isEqualTo(messages);
-        assertThat(LogRuns.restored(messages)).as("from an older node").isEqualTo(messages);
+        assertThat(LogRuns.restored(messages)).as("with all contexts").isEqualTo(messages);
     }
 }

@@ -47,8 +47,7 @@ public record UsageLink(LeaderLink link) implements LeaderUsage {
                 return Optional.of(call.apply(
                         UsagesGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS)));
             } catch (StatusRuntimeException e) {
-                // The leader runs an earlier version or is about to be replaced. The numbers are shown as missing for a
-                // while.
+                // The leader is busy or about to be replaced. The numbers are shown as missing for a while.
                 return Optional.empty();
             }
         });

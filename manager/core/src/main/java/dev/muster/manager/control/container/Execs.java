@@ -1,5 +1,6 @@
 package dev.muster.manager.control.container;
 
+import com.google.protobuf.UnknownFieldSet;
 import dev.muster.api.AuditText;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -39,10 +40,11 @@ public final class Execs {
         check(order);
         var state = transactions.read();
         var task = ExecTargets.find(state, order.getTask());
+        // A leader of 0.3.0 may take an unknown field as a request that only managers may make.
         var resolved = order.toBuilder()
                 .setTask(task.getId())
                 .setNodeId(task.getNodeId())
-                .clearRequest()
+                .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
         if (!permits.tryAcquire()) {
             throw ControlFailure.exhausted(

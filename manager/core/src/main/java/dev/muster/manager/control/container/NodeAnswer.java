@@ -57,6 +57,11 @@ public final class NodeAnswer {
         }
     }
 
+    /** The failure for a node that has ended a call without the response that it owes. */
+    static ControlFailure missing(String node) {
+        return ControlFailure.unavailable("node " + node + " has ended the call without a response");
+    }
+
     /** Asks the nodes at the same time, and keeps their order. {@code failed} turns a failure's message into an answer. */
     static <N, R> Map<N, R> ofAll(Collection<N> nodes, Function<N, Callable<R>> question, Function<String, R> failed) {
         var asked = new LinkedHashMap<N, Future<R>>();

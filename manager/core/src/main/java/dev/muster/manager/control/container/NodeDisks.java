@@ -4,7 +4,6 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.NodeContents;
@@ -21,7 +20,6 @@ import dev.muster.api.node.NodeItems;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.List;
@@ -56,12 +54,8 @@ public final class NodeDisks {
         return request.getNetworks() ? networks(node) : contents(node, false);
     }
 
-    /** An earlier version would measure its disk instead. */
     private NodeContents networks(Node node) {
-        if (node.getDescription().getFeatureLevel() < FeatureLevel.V0_2_0) {
-            throw ControlFailure.unimplemented("node " + name(node)
-                    + " runs an earlier version: upgrade it, or run `muster network ls` on the node");
-        }
+
         return ask(
                 node,
                 NodeCall.CONTENTS,
@@ -143,14 +137,9 @@ public final class NodeDisks {
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)
-                    .orElseThrow(() -> ControlFailure.unimplemented("no answer"));
+                    .orElseThrow(() -> NodeAnswer.missing(name(node)));
         } catch (RpcFailure e) {
-            throw new ControlFailure(
-                    e.code(),
-                    e.code() == RpcCode.UNIMPLEMENTED
-                            ? "node " + name(node) + " or the leader runs an earlier version: upgrade it, or"
-                                    + " run `muster system df` and `muster system prune` on the node"
-                            : e.text());
+            throw new ControlFailure(e.code(), e.text());
         } finally {
             permits.release();
         }

@@ -14,7 +14,6 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.NodeName;
-import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -88,16 +87,12 @@ public final class TaskDetails {
         try (var conversation = nodes.open(task.getNodeId(), call, request)) {
             var part = NodeAnswer.await(node, conversation, TIMEOUT);
             if (part.isEmpty()) {
-                throw ControlFailure.unimplemented("");
+                throw NodeAnswer.missing(node);
             }
             for (; part.isPresent(); part = NodeAnswer.await(node, conversation, TIMEOUT)) {
                 receiver.accept(part.get());
             }
-        } catch (RpcFailure e) {
-            throw e.code() == RpcCode.UNIMPLEMENTED
-                    ? ControlFailure.unimplemented(
-                            "node " + node + " runs an earlier version, which cannot show this: upgrade it")
-                    : e;
+
         } finally {
             permits.release();
         }

@@ -85,8 +85,7 @@ public final class Volumes {
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
             return NodeAnswer.await(name(node), conversation, TIMEOUT)
-                    .orElseThrow(() -> ControlFailure.unimplemented(
-                            "node " + name(node) + " runs an earlier version, which cannot report its volumes"));
+                    .orElseThrow(() -> NodeAnswer.missing(name(node)));
         } catch (RpcFailure e) {
             throw new ControlFailure(e.code(), e.text());
         } finally {

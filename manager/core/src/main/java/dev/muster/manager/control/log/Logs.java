@@ -4,7 +4,6 @@ import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
-import dev.muster.api.log.LogOrder;
 import dev.muster.api.log.LogPattern;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
@@ -39,8 +38,7 @@ public final class Logs {
                 .forEach(id -> resolved.addTaskIds(Lookup.task(state, id).getId()));
         selector.getNodeIdsList()
                 .forEach(id -> resolved.addNodeIds(Lookup.node(state, id).getId()));
-        boolean isNew = LogOrder.isNew(request.getOptions()) || LogOrder.isNarrowed(selector);
-        source.read(resolved.build(), request.getOptions(), isNew ? new SearchedLines(sink) : sink);
+        source.read(resolved.build(), request.getOptions(), sink);
     }
 
     private static void refuseWhatHasNoMeaning(LogOptions options) {

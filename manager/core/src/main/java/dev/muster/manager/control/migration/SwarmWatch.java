@@ -133,7 +133,7 @@ public record SwarmWatch(Transactions transactions, NodeChannel nodes) {
                     hosts.ask(host, NodeCall.INSPECT_DOCKER, DockerHostRequest.getDefaultInstance(), SwarmHosts.QUICK);
             return docker.getNodeId().isEmpty() && docker.getProblem().isEmpty();
         } catch (RpcFailure e) {
-            // Released nodes give this refusal no code of its own.
+            // Nodes give this refusal no code of its own.
             return e.text().contains(SwarmMarks.OWN_SOCKET);
         }
     }

@@ -1,6 +1,8 @@
 package dev.muster.manager.node.channel;
 
 import dev.muster.api.CallAnnouncement;
+import dev.muster.api.CallFrame;
+import dev.muster.api.CallStart;
 import dev.muster.api.Ids;
 import dev.muster.api.channel.ClosingConversation;
 import dev.muster.host.Sleep;
@@ -21,21 +23,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Connects calls with their nodes, on the leader. Managers do not connect to workers, which listen only for other nodes
  * that fetch volumes or layers: a call is announced to its node, which connects to accept it. Any thread; blocks.
- *
- * @param <S> the messages to nodes
- * @param <H> the messages from nodes
  */
-final class CallBroker<S, H> {
+final class CallBroker {
     private static final System.Logger LOG = System.getLogger(CallBroker.class.getName());
 
-    /** An agent that has lost its connection is back by then, if it comes back soon at all. */
+    /** An agent that has just registered listens by then. So does one that has lost its connection, if it is back soon. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a connected node may take to accept a call. */
@@ -43,13 +41,13 @@ final class CallBroker<S, H> {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private record Pending<S, H>(String nodeId, CompletableFuture<Conversation<S, H>> accepted) {}
+    private record Pending(String nodeId, CompletableFuture<Conversation<CallFrame, CallFrame>> accepted) {}
 
     private final BiPredicate<String, CallAnnouncement> announcer;
     private final ClusterStates states;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
-    private final Map<String, Pending<S, H>> pending = new ConcurrentHashMap<>();
+    private final Map<String, Pending> pending = new ConcurrentHashMap<>();
 
     /**
      * @param announcer sends an announcement to the node with this id; false if the node is not connected
@@ -67,20 +65,21 @@ final class CallBroker<S, H> {
     }
 
     /**
-     * Waits for the node to accept the call, and sends it the first message.
+     * Waits for the node to accept the call, and sends it the start.
      *
      * @throws RpcFailure if the node does not accept it
      */
-    Conversation<S, H> open(String nodeId, S first) {
+    Conversation<CallFrame, CallFrame> open(CallStart start) {
+        var nodeId = start.getNodeId();
         var announcement =
                 CallAnnouncement.newBuilder().setId(Ids.create(random)).build();
         var cancel = announcement.toBuilder().setCancel(true).build();
-        var call = new Pending<S, H>(nodeId, new CompletableFuture<>());
+        var call = new Pending(nodeId, new CompletableFuture<>());
         pending.put(announcement.getId(), call);
         try {
             announce(nodeId, announcement);
             var node = call.accepted().get(ACCEPT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-            node.send(first);
+            node.send(CallFrame.newBuilder().setStart(start).build());
             return new ClosingConversation<>(node, () -> {
                 var _ = announcer.test(nodeId, cancel);
             });
@@ -106,7 +105,7 @@ final class CallBroker<S, H> {
     }
 
     /** A node that connects later finds no call; one that has just connected is sent away. */
-    private RpcFailure giveUp(Pending<S, H> call, String why) {
+    private RpcFailure giveUp(Pending call, String why) {
         if (!call.accepted().cancel(false)) {
             call.accepted().join().close();
         }
@@ -117,18 +116,14 @@ final class CallBroker<S, H> {
         return new RpcFailure(RpcCode.UNAVAILABLE, "node " + NodeName.of(states.current(), nodeId) + " " + why);
     }
 
-    /**
-     * Serves the gRPC call with which a node accepts a call. It is closed if there is no such call for this node.
-     *
-     * @param id reads the call's id from the node's first message
-     */
-    StreamObserver<H> accept(StreamObserver<S> responses, Function<H, String> id) {
+    /** Serves the gRPC call with which a node accepts a call. It is closed if there is no such call for this node. */
+    StreamObserver<CallFrame> accept(StreamObserver<CallFrame> responses) {
         var nodeId = Caller.current().node().nodeId();
-        var node = GrpcConversation.<S, H>serve(responses);
+        var node = GrpcConversation.<CallFrame, CallFrame>serve(responses);
         Thread.ofVirtual().name("call-accept").start(() -> {
             try {
                 var call = node.next()
-                        .map(id)
+                        .map(CallFrame::getId)
                         .map(pending::get)
                         .filter(found -> found.nodeId().equals(nodeId));
                 if (call.isEmpty() || !call.get().accepted().complete(node)) {

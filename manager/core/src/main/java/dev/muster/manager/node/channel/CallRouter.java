@@ -36,14 +36,7 @@ public record CallRouter(Supplier<Optional<ManagedChannel>> leader, ChannelEndpo
             return call;
         } catch (IOException e) {
             call.close();
-            if (LegacyExecEndpoint.lacksChannel(e)) {
-                return LegacyExecEndpoint.forward(leader, start);
-            }
-            throw leaderUnavailable(e);
+            throw new RpcFailure(RpcCode.UNAVAILABLE, "the leader does not respond: " + e.getMessage());
         }
-    }
-
-    static RpcFailure leaderUnavailable(IOException cause) {
-        return new RpcFailure(RpcCode.UNAVAILABLE, "the leader does not respond: " + cause.getMessage());
     }
 }

@@ -28,32 +28,22 @@ public final class ChannelEndpoint extends NodeChannelGrpc.NodeChannelImplBase {
 
     private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
     private final BiPredicate<String, String> sessions;
-    private final LegacyExecEndpoint legacy;
-    private final CallBroker<CallFrame, CallFrame> broker;
+    private final CallBroker broker;
 
     /**
      * @param sessions whether a node's agent is registered under a session
      * @param random unguessable and safe for any thread
      */
     public ChannelEndpoint(
-            BiPredicate<String, String> sessions,
-            LegacyExecEndpoint legacy,
-            ClusterStates states,
-            LongSupplier nanoTime,
-            RandomGenerator random) {
+            BiPredicate<String, String> sessions, ClusterStates states, LongSupplier nanoTime, RandomGenerator random) {
         this.sessions = sessions;
-        this.legacy = legacy;
-        this.broker = new CallBroker<>(this::announce, states, nanoTime, random);
+        this.broker = new CallBroker(this::announce, states, nanoTime, random);
     }
 
     /** Calls a node that is connected to this manager, as {@link NodeChannel#open(CallStart)} does. */
     Conversation<CallFrame, CallFrame> call(CallStart start) {
-        // A node that does not listen may be of any version, and all versions understand the legacy service.
-        if (!listeners.containsKey(start.getNodeId()) && LegacyCall.supports(start)) {
-            return legacy.call(start);
-        }
-        return broker.open(
-                start.getNodeId(), CallFrame.newBuilder().setStart(start).build());
+
+        return broker.open(start);
     }
 
     private boolean announce(String nodeId, CallAnnouncement announcement) {
@@ -80,7 +70,7 @@ public final class ChannelEndpoint extends NodeChannelGrpc.NodeChannelImplBase {
 
     @Override
     public StreamObserver<CallFrame> accept(StreamObserver<CallFrame> responses) {
-        return broker.accept(responses, CallFrame::getId);
+        return broker.accept(responses);
     }
 
     @Override

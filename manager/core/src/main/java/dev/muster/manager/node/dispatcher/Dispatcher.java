@@ -298,7 +298,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     void announceRestart(String nodeId, String address, AnnounceRestartRequest request) {
-        hosts.admit(requireNode(nodeId), address, request);
+        hosts.admit(requireNode(nodeId), address, request.getRegistration());
         var result = request.getWithHost() ? nodeReports.shutsDown(nodeId) : nodeReports.restarts(nodeId);
         require(result.orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
     }

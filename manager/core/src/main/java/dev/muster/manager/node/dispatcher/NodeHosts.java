@@ -1,6 +1,5 @@
 package dev.muster.manager.node.dispatcher;
 
-import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeHost;
 import dev.muster.api.NodeState;
@@ -102,22 +101,11 @@ final class NodeHosts {
         };
     }
 
-    /** The same for the announcement of a restart, in which an agent before feature level 13 says nothing about itself. */
-    void admit(Node node, String address, AnnounceRestartRequest request) {
-        var unchanged =
-                SessionRequest.newBuilder().setDataPathAddress(node.getStatus().getAddress());
-        admit(node, address, request.hasRegistration() ? request.getRegistration() : unchanged.build());
-    }
-
-    /** For an agent before feature level 13, only the connection hints at a missing address. */
     private static NodeHost host(String address, SessionRequest request) {
-        var boot = request.getDescription().getBoot();
-        var wanted = request.getDataPathAddress();
         return NodeHost.newBuilder()
-                .setBoot(boot)
+                .setBoot(request.getDescription().getBoot())
                 .setAddress(address)
-                .setAddressMissing(
-                        boot.isEmpty() ? !wanted.isEmpty() && !wanted.equals(address) : request.getAddressMissing())
+                .setAddressMissing(request.getAddressMissing())
                 .build();
     }
 

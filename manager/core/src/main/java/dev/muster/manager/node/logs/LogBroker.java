@@ -4,7 +4,6 @@ import dev.muster.api.Ids;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsResponse;
-import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.log.LogOrder;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ClusterStates;
@@ -59,7 +58,7 @@ public final class LogBroker {
      * @throws IOException from the sink
      */
     public void read(LogSelector selector, LogOptions options, Responses<ServiceLogsResponse> sink) throws IOException {
-        if (LogOrder.isNew(options) || LogOrder.isNarrowed(selector)) {
+        if (isSearch(options) || LogOrder.isNarrowed(selector)) {
             sink.send(ServiceLogsResponse.newBuilder().setSearched(true).build());
         }
         var subscription = new LogSubscription(newId(), selector, options);
@@ -101,11 +100,13 @@ public final class LogBroker {
         }
     }
 
-    /** Sends a node the announcement of a legacy exec. False if the node is not connected. */
-    public boolean announce(String nodeId, SubscriptionMessage message) {
-        var agent = agent(nodeId);
-        agent.ifPresent(link -> link.send(message));
-        return agent.isPresent();
+    /** Whether the reader expects {@code ServiceLogsResponse.searched} for these options. */
+    private static boolean isSearch(LogOptions options) {
+        return options.hasUntil()
+                || !options.getPattern().isEmpty()
+                || options.getAround() > 0
+                || options.hasBefore()
+                || options.getAfterCount() > 0;
     }
 
     synchronized Optional<AgentLink> agent(String nodeId) {

@@ -37,7 +37,7 @@ final class LogReading implements AutoCloseable {
     /** The maximum number of retries for a node whose stream breaks, without a line from it in between. */
     private static final int MAX_BREAKS = 3;
 
-    /** A follower waits this long for a node's older lines. Agents of earlier versions never say that they have none. */
+    /** A follower waits this long for a node's older lines, so that a slow node does not hold up the others. */
     static final Duration ORDER_BOUND = Duration.ofSeconds(2);
 
     /** A node may send more only when less than this of its lines waits for other nodes. */
@@ -241,16 +241,10 @@ final class LogReading implements AutoCloseable {
 
     private void ask(String nodeId, Progress progress, AgentLink agent) {
         var question = NodeLogRequest.of(states.current(), nodeId, options(), progress.last);
-        if (question.isEmpty()) {
-            miss(
-                    nodeId,
-                    progress,
-                    "node " + name(nodeId) + " runs an earlier version of Muster, which cannot search logs");
-            return;
-        }
+
         progress.link = agent;
         progress.move(Step.ASKED, nanoTime.getAsLong());
-        agent.send(subscription.begin().toBuilder().setOptions(question.get()).build());
+        agent.send(subscription.begin().toBuilder().setOptions(question).build());
     }
 
     private void handle(NodeFeed.Event event) throws IOException {

@@ -24,7 +24,6 @@ final class LogSubscription {
                 .setId(id)
                 .setSelector(LogTargets.onEachNode(selector))
                 .setOptions(options)
-                .setTakesRuns(true)
                 .build();
     }
 

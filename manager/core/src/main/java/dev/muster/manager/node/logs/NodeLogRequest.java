@@ -1,15 +1,9 @@
 package dev.muster.manager.node.logs;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogPlace;
-import dev.muster.api.Timestamps;
-import dev.muster.api.log.LogOrder;
 import dev.muster.manager.state.ClusterState;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,12 +13,8 @@ import java.util.TreeMap;
 final class NodeLogRequest {
     private NodeLogRequest() {}
 
-    /**
-     * Empty if the node's agent has an earlier version that would send the wrong lines.
-     *
-     * @param last the last line that the node has sent, by task
-     */
-    static Optional<LogOptions> of(ClusterState state, String nodeId, LogOptions wanted, Map<String, LogPlace> last) {
+    /** @param last the last line that the node has sent, by task */
+    static LogOptions of(ClusterState state, String nodeId, LogOptions wanted, Map<String, LogPlace> last) {
         var after = new TreeMap<String, LogPlace>();
         for (var place : wanted.getAfterList()) {
             if (state.task(place.getTaskId())
@@ -34,22 +24,6 @@ final class NodeLogRequest {
             }
         }
         after.putAll(last);
-        var rest = wanted.toBuilder().clearAfter();
-        int level = state.node(nodeId)
-                .map(node -> node.getDescription().getFeatureLevel())
-                .orElse(0);
-        if (level >= FeatureLevel.DEV_BUILD_2_AGENT) {
-            return Optional.of(rest.addAllAfter(after.values()).build());
-        }
-        if (LogOrder.isNew(rest.build())) {
-            return Optional.empty();
-        }
-        return Optional.of(after.values().stream()
-                .map(place -> Timestamps.instant(place.getTime()))
-                .max(Comparator.<Instant>naturalOrder())
-                .map(time -> rest.clearTail()
-                        .setSince(Timestamps.of(time.plusNanos(1)))
-                        .build())
-                .orElseGet(rest::build));
+        return wanted.toBuilder().clearAfter().addAllAfter(after.values()).build();
     }
 }

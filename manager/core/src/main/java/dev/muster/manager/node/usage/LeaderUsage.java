@@ -24,6 +24,6 @@ public interface LeaderUsage {
     /** The history of some tasks; empty in the same cases. */
     Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request);
 
-    /** The history of services; empty in the same cases, and if the leader is of an earlier version. */
+    /** The history of services; empty in the same cases. */
     Optional<ServiceUsageResponse> history(ServiceUsageRequest request);
 }

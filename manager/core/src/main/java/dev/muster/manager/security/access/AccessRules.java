@@ -3,7 +3,6 @@ package dev.muster.manager.security.access;
 import dev.muster.api.BlobsGrpc;
 import dev.muster.api.ControlGrpc;
 import dev.muster.api.DispatcherGrpc;
-import dev.muster.api.ExecGrpc;
 import dev.muster.api.LeadersGrpc;
 import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.MembershipGrpc;
@@ -38,11 +37,8 @@ public final class AccessRules {
     private static final Map<String, Rule> RULES = rules();
 
     /** The services that an agent can use only at the leader. Every manager serves certificates and images itself. */
-    private static final Set<String> OF_SESSIONS = Set.of(
-            DispatcherGrpc.SERVICE_NAME,
-            LogBrokerGrpc.SERVICE_NAME,
-            NodeChannelGrpc.SERVICE_NAME,
-            ExecGrpc.SERVICE_NAME);
+    private static final Set<String> OF_SESSIONS =
+            Set.of(DispatcherGrpc.SERVICE_NAME, LogBrokerGrpc.SERVICE_NAME, NodeChannelGrpc.SERVICE_NAME);
 
     private AccessRules() {}
 
@@ -96,9 +92,8 @@ public final class AccessRules {
                 UsagesGrpc.getUsageHistoryMethod(),
                 UsagesGrpc.getServiceUsageMethod(),
                 UsagesGrpc.getTaskUsageHistoryMethod());
-        put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
+        put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod());
         put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());
-        put(rules, Rule.ANY_NODE, ExecGrpc.getServeMethod());
         put(rules, Rule.ANY_NODE, TransferGrpc.getReadMethod(), BlobsGrpc.getReadMethod());
         return Map.copyOf(rules);
     }

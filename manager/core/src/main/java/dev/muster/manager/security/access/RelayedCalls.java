@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The calls that a follower makes for an agent. They have names of their own, so a leader of an earlier version refuses
- * them instead of taking them as the follower's, and no manager relays them again. Pure.
+ * The calls that a follower makes for an agent. They have names of their own, so the leader cannot take
+ * them as the follower's, and no manager relays them again. Pure.
  */
 public final class RelayedCalls {
     private static final String PREFIX = "relayed.";

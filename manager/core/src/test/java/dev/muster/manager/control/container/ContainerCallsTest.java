@@ -3,6 +3,7 @@ package dev.muster.manager.control.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.UnknownFieldSet;
 import dev.muster.api.Actor;
 import dev.muster.api.ContainerRequest;
 import dev.muster.api.ContainerStatus;
@@ -96,13 +97,20 @@ class ContainerCallsTest {
     /** A user's message may look like a manager's message to a node, but only a manager may say who the caller is. */
     @Test
     void aCommandBringsNoRequestAlong() {
+        var request = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(
+                        ContainerRequest.newBuilder().setRole("admin").build().toByteString())
+                .build();
         var order = ExecOrder.newBuilder()
                 .setTask("web")
                 .addCommand("ls")
-                .setRequest(ContainerRequest.newBuilder().setRole("admin"))
+                .setUnknownFields(
+                        UnknownFieldSet.newBuilder().addField(12, request).build())
                 .build();
         cluster.control.execs().open(order).close();
-        assertThat(node.requests(NodeCall.EXEC)).singleElement().matches(sent -> !sent.hasRequest());
+        assertThat(node.requests(NodeCall.EXEC))
+                .singleElement()
+                .matches(sent -> sent.getUnknownFields().asMap().isEmpty());
     }
 
     @Test

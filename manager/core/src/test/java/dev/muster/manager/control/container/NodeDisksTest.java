@@ -20,7 +20,6 @@ import dev.muster.api.channel.CallFrames;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.simulation.Specs;
-import dev.muster.rpc.RpcCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -172,11 +171,8 @@ class NodeDisksTest {
     }
 
     @Test
-    void saysThatANodeIsOlderOrDown() {
+    void saysThatANodeIsDown() {
         var request = NodeContentsRequest.newBuilder().setNode("w1").build();
-        answer(CallFrames.failure(RpcCode.UNIMPLEMENTED, "no such call"));
-        assertThatThrownBy(() -> disks.contents(request))
-                .hasMessageStartingWith("node w1 or the leader runs an earlier version");
 
         var down = cluster.state().node(ControlFixture.WORKER).orElseThrow().toBuilder();
         down.getStatusBuilder().setState(NodeState.NODE_DOWN);

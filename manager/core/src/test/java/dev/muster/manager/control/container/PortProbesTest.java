@@ -53,16 +53,16 @@ class PortProbesTest {
 
     @Test
     void aNodeThatCannotBeAskedIsNotTested() {
-        var earlier = new ScriptedNode(CallFrames.failure(RpcCode.UNIMPLEMENTED, "an earlier version"));
+        var refusing = new ScriptedNode(CallFrames.failure(RpcCode.UNIMPLEMENTED, "cannot record datagrams"));
         var silent = new ScriptedNode(CallFrames.SUCCESS);
-        cluster.node.set(start -> (start.getNodeId().equals(MANAGER) ? earlier : silent).open(start));
+        cluster.node.set(start -> (start.getNodeId().equals(MANAGER) ? refusing : silent).open(start));
 
         var reports = probe(List.of(MANAGER, WORKER, "gone"));
 
         assertThat(reports)
                 .extractingByKeys(MANAGER, WORKER, "gone")
                 .extracting(PortReport::getNotTested)
-                .containsExactly("an earlier version", "the node has sent no report", "node gone not found");
+                .containsExactly("cannot record datagrams", "the node has sent no report", "node gone not found");
     }
 
     @Test

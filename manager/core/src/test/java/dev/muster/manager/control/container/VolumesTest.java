@@ -79,7 +79,7 @@ class VolumesTest {
     @Test
     void aNodeThatCannotBeAskedIsNamed() {
         answer(CallFrames.SUCCESS);
-        isRefused(RpcCode.UNIMPLEMENTED, "node w1 runs an earlier version, which cannot report its volumes");
+        isRefused(RpcCode.UNAVAILABLE, "node w1 has ended the call without a response");
         answer(CallFrames.failure(RpcCode.UNAVAILABLE, "node w1 is not available"));
         isRefused(RpcCode.UNAVAILABLE, "node w1 is not available");
     }

@@ -3,11 +3,9 @@ package dev.muster.manager.control.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
-import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.request.ControlFailure;
@@ -15,35 +13,21 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.image.registry.Signatures;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Log requests that are refused before any node is asked, and requests to leaders of an earlier version. */
+/** Log requests that are refused before any node is asked. */
 class LogsTest {
-    private static final ServiceLogsResponse LINE = ServiceLogsResponse.newBuilder()
-            .addMessages(LogMessage.getDefaultInstance())
-            .build();
-    private static final ServiceLogsResponse SEARCHED =
-            ServiceLogsResponse.newBuilder().setSearched(true).build();
 
     private final ControlFixture fixture = new ControlFixture();
 
-    private List<ServiceLogsResponse> read(LogOptions.Builder options, ServiceLogsResponse... leader)
-            throws IOException {
+    private void read(LogOptions.Builder options) throws IOException {
         var logs = new Logs(
                 new Transactions(fixture.log, fixture.log.states(), Signatures.NONE, () -> fixture.now),
-                (_, _, sink) -> {
-                    for (var response : leader) {
-                        sink.send(response);
-                    }
-                });
-        var taken = new ArrayList<ServiceLogsResponse>();
+                (_, _, _) -> {});
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(LogSelector.newBuilder().addNodeIds(ControlFixture.WORKER))
                 .setOptions(options.setStdout(true));
-        logs.read(request.build(), taken::add);
-        return taken;
+        logs.read(request.build(), _ -> {});
     }
 
     private void isRefused(LogOptions.Builder options, String why) {
@@ -67,14 +51,5 @@ class LogsTest {
         isRefused(
                 LogOptions.newBuilder().setFollow(true).setUntil(Timestamps.of(ControlFixture.NOW)),
                 "follow and until cannot be used together");
-    }
-
-    @Test
-    void linesOfALeaderThatHasNotSearchedAreNotPassedOn() throws IOException {
-        assertThat(read(LogOptions.newBuilder(), LINE)).containsExactly(LINE);
-        assertThat(read(LogOptions.newBuilder().setPattern("a"), SEARCHED, LINE))
-                .containsExactly(SEARCHED, LINE);
-        assertThatThrownBy(() -> read(LogOptions.newBuilder().setPattern("a"), LINE))
-                .hasMessageContaining("the leader runs an earlier version");
     }
 }

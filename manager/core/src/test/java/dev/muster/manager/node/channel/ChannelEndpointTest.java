@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Another manager calls node1 through the leader, and all have the channel; node2 is not connected. */
+/** Another manager calls node1 through the leader; node2 is not connected. */
 @Timeout(120)
 class ChannelEndpointTest {
     /** The leader knows nothing about this call. */
@@ -37,7 +37,7 @@ class ChannelEndpointTest {
 
     @BeforeEach
     void serve() throws IOException {
-        leader = new TestLeader(true);
+        leader = new TestLeader();
     }
 
     private Iterator<CallAnnouncement> listen(String session) {
@@ -71,18 +71,14 @@ class ChannelEndpointTest {
     }
 
     @Test
-    void announcesNothingOnTheLogStreamOfANodeThatListens() throws Exception {
-        var announcements = listen("s1");
-        var _ = leader.call(BUILD, MESSAGE);
-        announcements.next();
+    void waitsForANodeThatDoesNotListenYet() throws Exception {
         var _ = leader.call(NodeCall.EXEC, ExecOrder.getDefaultInstance());
-        assertThat(accept(announcements.next().getId())
-                        .next()
-                        .orElseThrow()
-                        .getStart()
-                        .getCall())
-                .isEqualTo("Exec");
-        assertThat(leader.subscriptions).isEmpty();
+        // The leader reads its clock each time that it finds no listener.
+        leader.clockReads.acquire(2);
+
+        var node = accept(listen("s1").next().getId());
+
+        assertThat(node.next().orElseThrow().getStart().getCall()).isEqualTo("Exec");
     }
 
     @Test

@@ -1,13 +1,9 @@
 package dev.muster.manager.node.channel;
 
 import com.google.protobuf.MessageLite;
-import dev.muster.api.ExecGrpc;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
-import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.state.ClusterStateBuilder;
@@ -15,7 +11,6 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.pki.Caller;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.rpc.Conversation;
-import dev.muster.wire.GrpcConversation;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
@@ -31,17 +26,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** A leader's endpoints behind real gRPC on loopback. Only node1 has a stream of log subscriptions. */
+/** A leader's endpoints behind real gRPC on loopback. */
 final class TestLeader implements AutoCloseable {
-    final BlockingQueue<SubscriptionMessage> subscriptions = new LinkedBlockingQueue<>();
     final ManagedChannel channel;
 
     /** The channel of another manager. */
@@ -53,27 +46,28 @@ final class TestLeader implements AutoCloseable {
     /** Whether the leader gives up waiting for a node to connect. */
     volatile boolean timePasses;
 
+    /** One permit for each time that the leader has read its clock. */
+    final Semaphore clockReads = new Semaphore(0);
+
     private final AtomicLong nanos = new AtomicLong();
     private final Server server;
 
-    /** @param hasChannel false for a leader that has only the legacy service */
-    TestLeader(boolean hasChannel) throws IOException {
-        LongSupplier clock = () -> nanos.addAndGet(timePasses ? 1_000_000_000 : 0);
+    TestLeader() throws IOException {
+        LongSupplier clock = () -> {
+            clockReads.release();
+            return nanos.addAndGet(timePasses ? 1_000_000_000 : 0);
+        };
         var states = new ClusterStates(new ClusterStateBuilder()
                 .put(Node.newBuilder()
                         .setId("node2")
                         .setDescription(NodeDescription.newBuilder().setHostname("host2"))
                         .build())
                 .build());
-        var legacy = new LegacyExecEndpoint(
-                (nodeId, message) -> nodeId.equals("node1") && subscriptions.add(message),
-                states,
-                clock,
-                new SplittableRandom(8));
-        var endpoint = new ChannelEndpoint(
-                (_, session) -> session.equals("s1"), legacy, states, clock, new SplittableRandom(9));
-        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(legacy)
+
+        var endpoint =
+                new ChannelEndpoint((_, session) -> session.equals("s1"), states, clock, new SplittableRandom(9));
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(endpoint)
                 .intercept(new ServerInterceptor() {
                     @Override
                     public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -83,8 +77,9 @@ final class TestLeader implements AutoCloseable {
                         return Contexts.interceptCall(who.within(Context.current()), call, headers, next);
                     }
                 })
-                .executor(Executors.newVirtualThreadPerTaskExecutor());
-        server = (hasChannel ? builder.addService(endpoint) : builder).build().start();
+                .executor(Executors.newVirtualThreadPerTaskExecutor())
+                .build()
+                .start();
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                 .usePlaintext()
                 .build();
@@ -95,13 +90,6 @@ final class TestLeader implements AutoCloseable {
     <Q extends MessageLite, I extends MessageLite, O extends MessageLite> Future<Conversation<I, O>> call(
             NodeCall<Q, I, O> call, Q request) {
         return CompletableFuture.supplyAsync(() -> follower.open("node1", call, request), Thread::startVirtualThread);
-    }
-
-    /** Accepts a call as a node without the channel does. */
-    Conversation<ExecOutput, ExecInput> serve(String id) throws IOException {
-        var node = GrpcConversation.<ExecOutput, ExecInput>open(ExecGrpc.newStub(channel)::serve);
-        node.send(ExecOutput.newBuilder().setId(id).build());
-        return node;
     }
 
     @Override

@@ -44,7 +44,7 @@ class NodeHostsTest {
                             .setFeatureLevel(FeatureLevel.CURRENT)
                             .setBoot(boot))
                     .setDataPathAddress(advertised)
-                    .setAddressMissing(!boot.isEmpty() && !address.equals(advertised))
+                    .setAddressMissing(!address.equals(advertised))
                     .build();
         }
 
@@ -107,7 +107,7 @@ class NodeHostsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"second," + ELSEWHERE, "second," + HOME, "first," + ELSEWHERE, "''," + ELSEWHERE})
+    @CsvSource({"second," + ELSEWHERE, "second," + HOME, "first," + ELSEWHERE})
     void aCloneIsRefusedAndListedUntilItIsGone(String boot, String address) {
         var other = new Machine(boot, address, HOME);
         expose(other);
@@ -166,9 +166,9 @@ class NodeHostsTest {
     }
 
     @Test
-    void aRestartAnotherVersionANewAddressAndAnOrderlyRebootDoNotWait() {
+    void aRestartANewAddressAndAnOrderlyRebootDoNotWait() {
         var moved = new Machine("first", ELSEWHERE, ELSEWHERE);
-        for (var next : List.of(original, new Machine("", HOME, HOME), original, moved)) {
+        for (var next : List.of(original, moved)) {
             assertThat(next.register()).isEqualTo(OK);
             next.live(8);
         }

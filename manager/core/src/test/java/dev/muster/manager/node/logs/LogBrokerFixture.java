@@ -3,7 +3,6 @@ package dev.muster.manager.node.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
@@ -193,13 +192,6 @@ final class LogBrokerFixture {
                 .update(node.toBuilder()
                         .setStatus(NodeStatus.newBuilder().setState(state))
                         .build()));
-    }
-
-    /** As after its upgrade. */
-    void upgrade(String id) {
-        var node = log.states().current().node(id).orElseThrow().toBuilder();
-        node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT);
-        propose(changes().update(node.build()));
     }
 
     void put(Task task) {

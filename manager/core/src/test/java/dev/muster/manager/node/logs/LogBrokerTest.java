@@ -50,7 +50,6 @@ class LogBrokerTest {
                         .setId(one.asked().getId())
                         .setSelector(WEB)
                         .setOptions(ALL)
-                        .setTakesRuns(true)
                         .build());
         assertThat(one.ended).isTrue();
     }
@@ -180,9 +179,9 @@ class LogBrokerTest {
         var again = fixture.connect("node1");
         var asked = again.asked();
 
-        assertThat(asked.getOptions().hasTail()).isFalse();
-        assertThat(Timestamps.instant(asked.getOptions().getSince()))
-                .isEqualTo(LogBrokerFixture.NOW.plusSeconds(1).plusNanos(1));
+        assertThat(asked.getOptions().getAfterList())
+                .map(place -> Timestamps.instant(place.getTime()))
+                .containsExactly(LogBrokerFixture.NOW.plusSeconds(1));
         again.line("b", 2);
         LogBrokerFixture.await("the next line", () -> reader.texts().equals(List.of("a", "b")));
     }

@@ -30,25 +30,8 @@ class LogSearchTest {
                 .build();
     }
 
-    /** Such a node would send every line, because it ignores the fields that it does not know. */
-    @Test
-    void aNodeThatCannotSearchIsNamedAndNotAsked() throws InterruptedException {
-        fixture.upgrade("node1");
-        var one = fixture.connect("node1");
-        var old = fixture.connect("node2");
-        var reader = fixture.read(WEB, SEARCH);
-        assertThat(one.asked().getOptions()).isEqualTo(SEARCH);
-        one.done();
-        reader.awaitEnd();
-
-        assertThat(old.told).isEmpty();
-        assertThat(reader.warnings)
-                .containsExactly("node host2 runs an earlier version of Muster, which cannot search logs");
-    }
-
     @Test
     void eachTaskOfANodeThatBrokeOffGoesOnAfterItsOwnLastLine() {
-        fixture.upgrade("node1");
         var one = fixture.connect("node1");
         var reader = fixture.read(WEB, SEARCH);
         one.line("web1", 9, 70);
@@ -65,9 +48,8 @@ class LogSearchTest {
 
     @Test
     void aNodeHearsOnlyOfItsOwnTasksWhereToGoOn() {
-        fixture.upgrade("node1");
         var one = fixture.connect("node1");
-        var old = fixture.connect("node2");
+        var two = fixture.connect("node2");
         fixture.read(
                 WEB,
                 ALL.toBuilder()
@@ -76,11 +58,7 @@ class LogSearchTest {
                         .build());
 
         assertThat(one.asked().getOptions().getAfterList()).containsExactly(place("web1", 5, 7));
-        assertThat(old.asked().getOptions())
-                .isEqualTo(ALL.toBuilder()
-                        .setSince(Timestamps.of(
-                                LogBrokerFixture.NOW.plusSeconds(6).plusNanos(1)))
-                        .build());
+        assertThat(two.asked().getOptions().getAfterList()).containsExactly(place("web2", 6, 0));
     }
 
     @Test

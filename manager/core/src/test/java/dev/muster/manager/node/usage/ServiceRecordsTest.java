@@ -143,7 +143,7 @@ class ServiceRecordsTest {
     }
 
     @Test
-    void anOlderAgentsRequestsHaveNoLatency() {
+    void requestsWithoutSamplesHaveNoLatency() {
         var heartbeat = steady();
         heartbeat.getTrafficBuilder(0).clearLatencies().clearSpanMs();
         run(first, 10, heartbeat);

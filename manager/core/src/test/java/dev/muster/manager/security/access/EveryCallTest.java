@@ -63,8 +63,7 @@ class EveryCallTest {
     @MethodSource("calls")
     void isRelayedOnlyByAManagerAndOnlyIfAWorkerMayMakeIt(String call, Who follower) {
         var identity = follower.identity().filter(given -> given.clusterId().equals("c1"));
-        boolean ofSession =
-                call.matches("muster.v1.(Dispatcher/.*|LogBroker/.*|NodeChannel/(Listen|Accept)|Exec/Serve)");
+        boolean ofSession = call.matches("muster.v1.(Dispatcher/.*|LogBroker/.*|NodeChannel/(Listen|Accept))");
 
         for (var agent : List.of(Who.WORKER, Who.MANAGER, Who.NOBODY, Who.REMOVED_WORKER)) {
             var expected = follower == Who.MANAGER ? expected(Rule.ANY_NODE, agent) : Code.UNAVAILABLE;
@@ -118,7 +117,6 @@ class EveryCallTest {
                         "muster.v1.NodeChannel/Accept",
                         "muster.v1.Transfer/Read",
                         "muster.v1.Blobs/Read",
-                        "muster.v1.Exec/Serve",
                         "muster.v1.Leaders/Watch",
                         "muster.v1.Membership/Epoch");
     }

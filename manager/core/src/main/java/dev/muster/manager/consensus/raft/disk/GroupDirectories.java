@@ -58,12 +58,11 @@ public final class GroupDirectories {
         AtomicFiles.sync(group);
     }
 
-    /** Deletes what other epochs have left, and the temporary group "rehearsal" of earlier versions. */
+    /** Deletes what other epochs have left. */
     public static void deleteOthers(Path directory, long epoch) throws IOException {
         var own = storage(directory, epoch);
         try (var found = Files.newDirectoryStream(
-                directory,
-                path -> path.getFileName().toString().matches("log(-[0-9]+)?|rehearsal") && !path.equals(own))) {
+                directory, path -> path.getFileName().toString().matches("log(-[0-9]+)?") && !path.equals(own))) {
             for (var other : found) {
                 FileTrees.delete(other);
             }
