@@ -13,7 +13,8 @@ public final class StateConversions {
             new ImageIdLabels(),
             new FollowedHashes(),
             new MissingReasons(),
-            new NotificationForms());
+            new NotificationForms(),
+            new ByteOrderMarks());
 
     private StateConversions() {}
 }
