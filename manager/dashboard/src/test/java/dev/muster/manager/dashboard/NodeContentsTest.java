@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HostNetwork;
 import dev.muster.api.ListVolumesResponse;
 import dev.muster.api.Network;
@@ -89,23 +88,20 @@ class NodeContentsTest {
     }
 
     @Test
-    void theNetworksOfAHostAreAskedOnlyOfANodeThatCanTellThem() throws IOException {
+    void theNetworksOfAHostAreAskedOfItsNodeOnlyWhenTheyAreShown() throws IOException {
         var network = HostNetwork.newBuilder()
                 .setName("app_default")
                 .setDriver("bridge")
                 .setMoreMembers(7);
         network.addMembersBuilder().setName("<b>\"&").addAddresses("172.20.0.2");
         var node = answer(NodeContents.newBuilder().addNetworks(network));
-        change(one -> one.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0));
         assertThat(get("/view/nodes/node1")).contains("/contents/node1/networks");
         assertThat(get("/view/networks")).contains("/contents/node1/networks");
         assertThat(get("/view/networks?node=other"))
                 .contains("No node has this name.")
                 .doesNotContain("/contents/");
-        assertThat(get("/contents/node1/networks")).contains("Node node1 runs an earlier version");
         assertThat(node.calls).isEmpty();
 
-        change(one -> one.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_2_0));
         assertThat(get("/contents/node1/networks")).contains("app_default", "&lt;b&gt;", "172.20.0.2", "and 7 more");
         assertThat(NodeContentsRequest.parseFrom(node.calls.getFirst().getRequest())
                         .getNetworks())
