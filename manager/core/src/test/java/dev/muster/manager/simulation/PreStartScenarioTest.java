@@ -14,6 +14,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.storage.FilledVolumes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -265,9 +266,7 @@ class PreStartScenarioTest {
         cluster.run(MIDWAY);
         var home = lastRun().getNodeId();
         deployed(Specs.constrained(Specs.replicated("load", 2), "node.id==" + home));
-        cluster.node(
-                home,
-                node -> node.setDescription(node.getDescription().toBuilder().addVolumes("data")));
+        FilledVolumes.on(cluster.state(), home, cluster.now(), "data").forEach(cluster::commit);
         var old = running().getFirst();
         release("v2", MIDWAY, "migrates");
         assertThat(running()).extracting(Task::getId).containsExactly(old.getId());

@@ -35,7 +35,6 @@ final class RecordReconciler implements ControlLoop {
 
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
-
         boolean all = touched.everything();
         var records = new RecordChanges(state, now, name());
         var policies = new RecordPolicies(state, now, records);

@@ -9,6 +9,7 @@ import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.storage.FilledVolumes;
 import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
@@ -34,9 +35,7 @@ class LossNotificationsTest {
     @Test
     void theEndOfAProtectionIsNeverResolved() {
         cluster.nodes(2);
-        cluster.node(
-                "node1",
-                node -> node.setDescription(node.getDescription().toBuilder().addVolumes("data")));
+        FilledVolumes.on(cluster.state(), "node1", cluster.now(), "data").forEach(cluster::commit);
         cluster.create(StorageCluster.mounting(
                 Specs.replicated("db", 1), "data", Map.of("muster.backup", "@daily", "muster.standby", "1m")));
         cluster.run(Duration.ofMinutes(20));

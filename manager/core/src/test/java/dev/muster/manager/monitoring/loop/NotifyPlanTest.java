@@ -33,6 +33,7 @@ import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.query.FollowedStacks;
+import dev.muster.manager.storage.FilledVolumes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -243,9 +244,7 @@ class NotifyPlanTest {
 
     @Test
     void reportsBackups() {
-        cluster.node(
-                "node1",
-                node -> node.setDescription(node.getDescription().toBuilder().addVolumes("db")));
+        FilledVolumes.on(cluster.state(), "node1", cluster.now(), "db").forEach(cluster::commit);
         cluster.put(Volume.newBuilder()
                 .setId("db")
                 .setName("db")
