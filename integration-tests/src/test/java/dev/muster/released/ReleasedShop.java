@@ -74,8 +74,8 @@ record ReleasedShop(
             "dw46rg5oqq3t3u7tho4uxttsf",
             List.of(
                     "sha256:0714b131fd228b7ba94b2964deea6ef795253b7abbbf2ba8c55ab1f6af0f5189",
-                    "sha256:49366cf0b6da12e8c43eab363c496730bc64cf372c2a59d320d0c33b4ec1ca66",
-                    "sha256:e8b482ac202053c455b9f4683e72b58b6125161d66b87192963970eec5743ba1"),
+                    "sha256:e8b482ac202053c455b9f4683e72b58b6125161d66b87192963970eec5743ba1",
+                    "sha256:49366cf0b6da12e8c43eab363c496730bc64cf372c2a59d320d0c33b4ec1ca66"),
             List.of("a1v630dsi3q05mezmq0wv9nnw", "493p55nlu5bp0gr29hneqgt93", "6kpx7i2yi8jk4o9lg6lhc2ype"),
             Instant.parse("2027-01-10T01:30:00Z"));
 

@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.FeatureLevel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -40,8 +41,11 @@ public final class LinkFailure extends RuntimeException {
         var reason = status.getDescription() == null
                 ? status.getCode().name()
                 : description.lines().findFirst().orElse("");
-        return new LinkFailure(
-                "manager " + manager + ": " + reason + root(thrown), status.getCode(), leader, false, thrown);
+        // Every release since the last one has all calls that an agent makes.
+        var message = status.getCode() == Status.Code.UNIMPLEMENTED
+                ? FeatureLevel.tooOld("manager " + manager)
+                : "manager " + manager + ": " + reason + root(thrown);
+        return new LinkFailure(message, status.getCode(), leader, false, thrown);
     }
 
     /** Marks this as a registration failure. In other calls, NOT_FOUND means that the session is over. */

@@ -1,5 +1,6 @@
 package dev.muster.cli.transport;
 
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.text.LetterCase;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -21,6 +22,10 @@ final class HttpExchange {
     private static final int MAX_HEADERS = 100;
 
     static final int UPGRADED = 101;
+
+    /** Ends the request line. The version lets a later daemon refuse this program when it has become too old. */
+    private static final String START =
+            " HTTP/1.1\r\nHost: muster\r\nUser-Agent: muster/" + FeatureLevel.CURRENT_RELEASE + "\r\n";
 
     private final InputStream input;
     private final int status;
@@ -53,8 +58,7 @@ final class HttpExchange {
     private static HttpExchange send(
             Connection connection, String method, String path, String connecting, String contentType, byte[] body)
             throws IOException {
-        StringBuilder head =
-                new StringBuilder(method + " " + path + " HTTP/1.1\r\nHost: muster\r\n").append(connecting);
+        StringBuilder head = new StringBuilder(method + " " + path + START).append(connecting);
         if (!contentType.isEmpty()) {
             head.append("Content-Type: ").append(contentType).append("\r\n");
             head.append("Content-Length: ").append(body.length).append("\r\n");
@@ -67,8 +71,8 @@ final class HttpExchange {
     /** Sends a request whose body has an unknown length, and reads the head of its response. */
     static HttpExchange sendStream(Connection connection, String method, String path, String contentType, Body body)
             throws IOException {
-        String head = method + " " + path + " HTTP/1.1\r\nHost: muster\r\nConnection: close\r\nContent-Type: "
-                + contentType + "\r\nTransfer-Encoding: chunked\r\n\r\n";
+        String head = method + " " + path + START + "Connection: close\r\nContent-Type: " + contentType
+                + "\r\nTransfer-Encoding: chunked\r\n\r\n";
         connection.write(head.getBytes(StandardCharsets.US_ASCII));
         body.writeTo(chunk -> {
             if (chunk.length > 0) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * What requests show about routes whose tasks are ready. Each node judges each route. The sum for a whole service also
- * covers quiet sites, and nodes of earlier versions. Pure.
+ * covers quiet sites. Pure.
  *
  * @param byService the requests of the last minute
  */

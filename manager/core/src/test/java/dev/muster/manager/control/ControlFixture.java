@@ -78,16 +78,12 @@ public final class ControlFixture {
             new SecureRandom());
 
     public ControlFixture() {
-        this(FeatureLevel.CURRENT);
-    }
-
-    /** With managers of an earlier version. */
-    public ControlFixture(int featureLevel) {
         var random = new SecureRandom();
         var root = CertificateAuthority.create(random, NOW);
         change(changes -> changes.create(Cluster.newBuilder()
                         .setId("c1")
-                        .setFeatureLevel(featureLevel)
+                        .setFeatureLevel(FeatureLevel.CURRENT)
+                        .setConvertedLevel(FeatureLevel.CURRENT)
                         .setRootCa(RootCa.newBuilder()
                                 .setCertificatePem(ByteString.copyFrom(root.certificatePem()))
                                 .setKeyPem(ByteString.copyFrom(root.keyPem()))

@@ -83,6 +83,7 @@ public final class Simulation {
         put(Cluster.newBuilder()
                 .setId("cluster")
                 .setFeatureLevel(FeatureLevel.CURRENT)
+                .setConvertedLevel(FeatureLevel.CURRENT)
                 .build());
         put(Network.newBuilder()
                 .setId("ingress")

@@ -17,9 +17,8 @@ public final class DeviceRequests {
     public static final long ALL = -1;
 
     /** For messages about the feature level. */
-    public static final String FEATURE = "a GPU or another CDI device";
-
     private static final String CDI = "cdi";
+
     private static final Map<String, String> KINDS =
             Map.of("", DeviceNames.GPU, "nvidia", "nvidia.com/gpu", "amd", "amd.com/gpu");
 

@@ -48,8 +48,7 @@ record DockerLeftovers(SwarmHosts hosts, List<Migration> moved) {
             var where = " on " + host.getHostname();
             var contents = docker.getContents();
             if (!docker.hasContents()) {
-                lines.add("whatever is" + where + ", which was not checked: "
-                        + (docker.getProblem().isEmpty() ? "its Muster is too old" : docker.getProblem()));
+                lines.add("whatever is" + where + ", which was not checked: " + docker.getProblem());
             }
             add(lines, "volumes with files" + where, contents.getVolumesList().stream());
             add(lines, "stand-alone containers" + where, contents.getContainersList().stream());

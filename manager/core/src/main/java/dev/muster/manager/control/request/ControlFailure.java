@@ -1,8 +1,6 @@
 package dev.muster.manager.control.request;
 
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.check.SpecFailure;
-import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.Optional;
@@ -33,12 +31,6 @@ public final class ControlFailure extends RpcFailure {
     public static void check(Optional<String> problem) {
         if (problem.isPresent()) {
             throw invalid(problem.get());
-        }
-    }
-
-    public static void requireLevel(ClusterState state, int level, String feature) {
-        if (state.featureLevel() < level) {
-            throw precondition(FeatureLevel.required(feature, level));
         }
     }
 

@@ -21,7 +21,7 @@ final class TaskLimit {
     /** The manager memory per task: a running task with its addresses, plus one task that it has replaced. */
     private static final long TASK_BYTES = 4096;
 
-    /** The daemon's smallest default heap. Assumed for managers of older versions, which do not report theirs. */
+    /** The daemon's smallest default heap. Assumed for managers that have not reported theirs yet. */
     private static final long MIN_HEAP_BYTES = 512L * 1024 * 1024;
 
     private TaskLimit() {}

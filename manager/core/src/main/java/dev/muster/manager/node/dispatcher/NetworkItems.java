@@ -110,7 +110,7 @@ final class NetworkItems {
             return Optional.empty();
         }
         if (task.get().hasFence()) {
-            // Without an underlay address, agents of earlier versions send nothing there either.
+            // It has no underlay address, so nothing is sent there.
             return Optional.of(Assignment.newBuilder()
                     .setEndpoint(NetworkEndpoint.newBuilder()
                             .setNetworkId(networkId)

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.SharedImage;
@@ -33,7 +32,7 @@ class SharedPinsTest {
     private static final Platform ARM =
             Platform.newBuilder().setOs("linux").setArchitecture("arm64").build();
 
-    private final ControlFixture fixture = new ControlFixture(FeatureLevel.V0_1_0);
+    private final ControlFixture fixture = new ControlFixture();
     private final ImageResolver resolver = new SharedResolver(
             (image, _) -> {
                 throw new AssertionError("a registry was asked for " + image);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.Explained;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowFailure;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
@@ -319,7 +318,6 @@ class NotifyPlanTest {
             cluster.node(
                     id,
                     node -> node.setDescription(node.getDescription().toBuilder()
-                            .setFeatureLevel(FeatureLevel.V0_2_0)
                             .setProxy(ProxyStatus.newBuilder().setRunning(true))));
         }
         var spec = Specs.replicated("web", 1);

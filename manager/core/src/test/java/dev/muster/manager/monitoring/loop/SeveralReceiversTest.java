@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.Secret;
@@ -268,17 +267,5 @@ class SeveralReceiversTest {
         assertThatThrownBy(() -> replaceSecret("a", MAIL)).hasMessageContaining("--notify-heartbeat");
         assertThatThrownBy(() -> set("a,")).hasMessageContaining("secret not found");
         assertThatThrownBy(() -> set("a,".repeat(8) + "b")).hasMessageContaining("up to 8 receivers");
-    }
-
-    @Test
-    void severalReceiversAndEmailWaitForAllManagers() {
-        fixture = new ControlFixture(FeatureLevel.V0_2_0);
-        createSecrets();
-        set("a");
-        replaceSecret("b", MAIL);
-        assertThatThrownBy(() -> set("a,c")).hasMessageContaining("feature level");
-        assertThatThrownBy(() -> set("b")).hasMessageContaining("feature level");
-        assertThatThrownBy(() -> replaceSecret("a", MAIL)).hasMessageContaining("feature level");
-        set("c");
     }
 }

@@ -13,7 +13,6 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.Generation;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -105,7 +104,6 @@ class AssignmentFeedTest {
     @Test
     void aStandbyNodeHasItsWorkAndTheLoginOnlyWhileItStandsBy() {
         cluster.task("web1", task -> task.setStatus(Cluster3.status(TaskState.TASK_FAILED)));
-        cluster.node("node1", node -> node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_3_0));
         take();
         var work = ItemKey.work("standby-" + Ids.revision("0web", 1));
 

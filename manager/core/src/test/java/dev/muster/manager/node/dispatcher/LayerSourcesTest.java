@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Blob;
 import dev.muster.api.BlobSource;
-import dev.muster.api.FeatureLevel;
 import dev.muster.api.FindSourceRequest;
 import dev.muster.api.FindSourceResponse;
 import dev.muster.api.Ids;
@@ -33,9 +32,6 @@ class LayerSourcesTest {
 
     @BeforeEach
     void share() {
-        cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
-                .setFeatureLevel(FeatureLevel.V0_1_0)
-                .build());
         cluster.node("node3", node -> node.getManagerStatusBuilder().setAddress("manager:2377"));
         var next = cluster.state().revision("0web", 1).orElseThrow().toBuilder()
                 .clearMeta()
@@ -44,7 +40,6 @@ class LayerSourcesTest {
         next.getTaskBuilder().getContainerBuilder().setImage("app:1@" + IMAGE);
         cluster.create(next.build());
         for (int i = 1; i <= 2; i++) {
-            cluster.node("node" + i, node -> node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.V0_1_0));
             cluster.task("web" + i, task -> task.setNextRevision(2));
         }
         try (var subscription = cluster.log.states().subscribe()) {
@@ -103,15 +98,14 @@ class LayerSourcesTest {
     }
 
     @Test
-    void onlyNodesThatNeedTheImageAndCanFetchItHearOfIt() {
+    void onlyNodesThatNeedTheImageHearOfIt() {
         assertThat(concerned).containsExactlyInAnyOrder("node1", "node2");
-        cluster.node("node2", node -> node.getDescriptionBuilder().setFeatureLevel(FeatureLevel.DEV_BUILD_2_AGENT));
 
         for (var key : List.of(ItemKey.sharedImage(IMAGE), ItemKey.revision(Ids.revision("0web", 2)))) {
             assertThat(Stream.of("node1", "node2", "node3")
                             .filter(node ->
                                     AssignmentSets.of(cluster.state(), node).containsKey(key)))
-                    .containsExactly("node1");
+                    .containsExactly("node1", "node2");
         }
     }
 }

@@ -51,7 +51,7 @@ public final class DeadLeaderCheck implements ServerInterceptor {
     /** Long enough for a candidate's pre-vote to reach the next follower, which then lets its own turn pass. */
     private static final Duration TURN = Duration.ofMillis(100);
 
-    /** The turns outlast the shortest election timeout, during which an older manager refuses pre-votes. */
+    /** The turns outlast the shortest election timeout, so that each manager gets several. */
     private static final int TURNS = 12;
 
     private final BaseStateMachine member;
