@@ -85,6 +85,10 @@ build_with() {
     rm -f "$tests_stamp" "$tree/deploy/target/built-by-scripts"
     # Maven only adds jars there, and one of an earlier version or of a renamed module would hide current classes.
     rm -f "$tree"/deploy/{cli,node}/target/{muster-,lib/}*.jar
+    # Nor does it delete the generated class of a message that is gone, which would not compile.
+    if [ -n "$(find "$tree/proto/api/src/main/proto" -newer "$tree/proto/api/target/generated-sources" -print -quit 2>/dev/null)" ]; then
+        rm -rf "$tree"/proto/{api,transport}/target
+    fi
     started=$(mktemp)
     commit=$(commit_name)
     printf '%s\n' "$commit" >"$started"

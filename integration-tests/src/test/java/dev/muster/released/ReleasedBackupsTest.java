@@ -77,11 +77,12 @@ class ReleasedBackupsTest {
         var restic = new Restic(repository, directory.resolve("host"), "");
         var volumes = directory.resolve("host/volumes");
 
-        var snapshots = restic.snapshots();
+        var snapshots = restic.snapshots().stream()
+                .filter(one -> one.series().equals("shop_data"))
+                .toList();
         restic.restore(Restic.newest(snapshots, Instant.MAX, "shop_data"), volumes.resolve("shop_data"), true);
 
         assertThat(snapshots)
-                .filteredOn(one -> one.series().equals("shop_data"))
                 .extracting(Snapshot::id, Snapshot::series, Snapshot::node)
                 .containsExactly(tuple(shop.snapshot(), "shop_data", "node-2"));
         assertThat(volumes.resolve("shop_data/_data/f")).hasBinaryContent("kept\n".getBytes(UTF_8));
