@@ -79,6 +79,11 @@ public final class LinkFailure extends RuntimeException {
         return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
     }
 
+    /** The manager is from before the last release. */
+    boolean tooOld() {
+        return code == Status.Code.UNIMPLEMENTED;
+    }
+
     /** This node was removed from the cluster. It never comes back under its id. */
     boolean removed() {
         return registering && code == Status.Code.NOT_FOUND;

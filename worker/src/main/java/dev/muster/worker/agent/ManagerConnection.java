@@ -75,6 +75,9 @@ final class ManagerConnection {
     private SessionRequest registration = SessionRequest.getDefaultInstance();
     private String address = "";
 
+    /** Since the daemon started. A cluster that has had a leader of the last release never gets an older one. */
+    private volatile boolean hadSession;
+
     /** Since the last session. Each manager has its own, and they are tried in turn. */
     private final Set<String> loggedReasons = ConcurrentHashMap.newKeySet();
 
@@ -122,6 +125,9 @@ final class ManagerConnection {
                     .build();
             var link = search.next();
             address = link.address();
+            if (!hadSession) {
+                ManagerVersion.check(link);
+            }
             new AgentSession(link, links, this, parts).run(registration, search);
             return Duration.ZERO;
         } catch (LinkFailure e) {
@@ -132,7 +138,7 @@ final class ManagerConnection {
             if (e.cloned()) {
                 endTasks("this host is a clone");
                 listener.cloned(String.valueOf(e.getMessage()));
-            } else if (e.refused()) {
+            } else if (e.refused() || e.tooOld()) {
                 listener.refused(String.valueOf(e.getMessage()));
             }
             if (e.leader().isEmpty()) {
@@ -243,6 +249,7 @@ final class ManagerConnection {
 
     void registered(String id, SessionMessage message) {
         parts.memory().sessionId(id);
+        hadSession = true;
         search.registered(id);
         loggedReasons.clear();
         changed(message);

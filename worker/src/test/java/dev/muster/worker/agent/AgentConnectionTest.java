@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Durations;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Peer;
 import dev.muster.api.TrustRule;
 import dev.muster.host.Sleep;
@@ -200,6 +201,21 @@ class AgentConnectionTest {
 
         await("refused", () -> !node.heard.refusals.isEmpty());
         assertThat(node.heard.refusals.getFirst()).contains("node node1 is not part of the cluster");
+    }
+
+    @Test
+    void registersWithAManagerOnlyOnceThatIsUpgraded() throws Exception {
+        var manager = node.manager();
+        manager.tooOld = true;
+
+        node.connect(manager.address());
+
+        await("refused", () -> !node.heard.refusals.isEmpty());
+        assertThat(node.heard.refusals.getFirst()).isEqualTo(FeatureLevel.tooOld("manager " + manager.address()));
+        assertThat(manager.sessions).isEmpty();
+
+        manager.tooOld = false;
+        await("registered", () -> !manager.sessions.isEmpty());
     }
 
     @ParameterizedTest

@@ -109,6 +109,10 @@ public final class FakeManager implements AutoCloseable {
     public volatile List<Peer> managers = List.of();
     public volatile Optional<String> redirect = Optional.empty();
     public volatile Optional<Status> refusal = Optional.empty();
+
+    /** Whether it lacks the calls that came with the last release. */
+    public volatile boolean tooOld;
+
     public final AtomicInteger failingStatusCalls = new AtomicInteger();
     public volatile boolean silent;
     /** Runs before a node's new description is answered. */
@@ -302,6 +306,10 @@ public final class FakeManager implements AutoCloseable {
 
         @Override
         public void reportVolumes(ReportVolumesRequest request, StreamObserver<ReportVolumesResponse> response) {
+            if (tooOld) {
+                super.reportVolumes(request, response);
+                return;
+            }
             response.onNext(ReportVolumesResponse.newBuilder().setStored(true).build());
             response.onCompleted();
         }
