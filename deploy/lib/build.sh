@@ -79,15 +79,18 @@ build_with_tests() {
 
 # build_with MAVEN-ARGUMENTS…
 build_with() {
-    local tree started commit time
+    local tree started commit time messages
     tree=$(source_tree)
     mkdir -p "$tree/deploy/target"
     rm -f "$tests_stamp" "$tree/deploy/target/built-by-scripts"
     # Maven only adds jars there, and one of an earlier version or of a renamed module would hide current classes.
     rm -f "$tree"/deploy/{cli,node}/target/{muster-,lib/}*.jar
     # Nor does it delete the generated class of a message that is gone, which would not compile.
-    if [ -n "$(find "$tree/proto/api/src/main/proto" -newer "$tree/proto/api/target/generated-sources" -print -quit 2>/dev/null)" ]; then
+    messages=$(source_digest '[.]proto$')
+    if [ "$(cat "$tree/proto/api/target/generated-from" 2>/dev/null)" != "$messages" ]; then
         rm -rf "$tree"/proto/{api,transport}/target
+        mkdir "$tree/proto/api/target"
+        printf '%s\n' "$messages" >"$tree/proto/api/target/generated-from"
     fi
     started=$(mktemp)
     commit=$(commit_name)

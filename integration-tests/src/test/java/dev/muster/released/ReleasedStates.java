@@ -180,7 +180,8 @@ final class ReleasedStates {
             assertThat(front.getRouterId()).isEqualTo(211);
             assertThat(front.getCandidatesList())
                     .extracting(candidate -> hostname(state, candidate.getNodeId()))
-                    .containsExactlyInAnyOrder("node-1", "node-2");
+                    .as("the manager of a restore may become a candidate too")
+                    .contains("node-1", "node-2");
         });
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf(
         value = "dev.muster.tutorial.ReleasedCluster#hasHistory",
         disabledReason = "the release cannot be built from a shallow clone or an archive")
-class CommonRestartIT {
+class UpgradeByRestartIT {
     /** Version 0.2.0. */
     private static final String RELEASE = "a46890f5";
 
@@ -42,7 +42,7 @@ class CommonRestartIT {
     private final ReleasedCluster shop;
     private final UpgradedVolumes volumes;
 
-    CommonRestartIT(TestCluster cluster) {
+    UpgradeByRestartIT(TestCluster cluster) {
         this.cluster = cluster;
         this.shop = new ReleasedCluster(cluster);
         this.volumes = new UpgradedVolumes(cluster);

@@ -165,7 +165,7 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void whatTheLastReleaseHasWrittenMeanwhileIsConvertedWhenTheLevelRises() {
+    void theWritesOfOlderManagersAreConvertedWhenTheLevelRises() {
         cluster(FeatureLevel.PREVIOUS);
         var upgrade = upgrade(elect());
         pass(upgrade);
