@@ -27,7 +27,7 @@ full_name() {
 }
 
 # The release's own script builds it, without the steps that add nothing to the Debian packages: Error Prone, the module
-# of the tests, the start-up cache of the source tree, and the archives.
+# of the tests, the start-up cache of the source tree, and the archives with their checksums.
 build() {
     local source=$work/source
     step "package of the release ${commit:0:8}"
@@ -38,7 +38,7 @@ build() {
         /<annotationProcessorPaths>/,/<\/annotationProcessorPaths>/d
         /<module>integration-tests</d' "$source/pom.xml"
     sed -i '/^ *build_cache$/d' "$source/deploy/lib/build.sh"
-    sed -i -E '/^(build_archives?|step "package: archives?")$/d' "$source/deploy/dist/build.sh"
+    sed -i -E '/^(build_archives?|step "package: archives?"|.*>SHA256SUMS[)])$/d' "$source/deploy/dist/build.sh"
     env -u SOURCE_DATE_EPOCH "$source/deploy/dist/build.sh" >&2 9>&- || die "the release ${commit:0:8} could not be built, see above"
     mkdir "$work/packages"
     mv "$source"/deploy/dist/target/muster*.deb "$work/packages/"
