@@ -63,7 +63,7 @@ public final class UnseenLosses {
 
     /**
      * Adds to the changes their losses, and drops those that have ended, so that none of them can return. The changes
-     * must not be refused for this, so an earlier feature level or a full state keeps nothing.
+     * must not be refused for this, so a full state keeps nothing.
      *
      * @param unseen their consequences; empty if a person is shown them
      * @param cause names the change, given the name of a service

@@ -83,7 +83,7 @@ public final class ClusterState {
         return cluster().map(Cluster::getEpoch).orElse(0L);
     }
 
-    /** The feature level that the reducers of all managers understand; 0 before there is a cluster object. */
+    /** The feature level that all nodes have reached; 0 before there is a cluster object. */
     public int featureLevel() {
         return cluster().map(Cluster::getFeatureLevel).orElse(0);
     }

@@ -16,7 +16,6 @@ public final class DeviceRequests {
     /** The count that means all. */
     public static final long ALL = -1;
 
-    /** For messages about the feature level. */
     private static final String CDI = "cdi";
 
     private static final Map<String, String> KINDS =

@@ -13,7 +13,7 @@ public record Receivers(Webhooks webhooks) {
         this(new Webhooks(outbound));
     }
 
-    /** Why the secret is not a receiver in a cluster of this feature level. It quotes none of its content. */
+    /** Why the secret is not a receiver. It quotes none of its content. */
     public static Optional<String> problem(Secret secret) {
         try {
             if (account(secret).isEmpty()) {
