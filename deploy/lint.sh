@@ -37,8 +37,8 @@ only_changed_files() {
 
 lint_java() {
     local module scope
-    # Otherwise Maven would keep the classes of a build without linters.
-    for module in $(modules); do rm -rf "$tree/$module/target/maven-status"; done
+    # Otherwise Maven would keep the classes of a build without linters, and those of deleted files.
+    for module in $(modules); do rm -rf "$tree/$module"/target/{maven-status,classes,test-classes}; done
     mapfile -t scope < <(only_changed_files)
     build_with_tests verify "${scope[@]}"
     pass

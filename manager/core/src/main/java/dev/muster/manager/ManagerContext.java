@@ -4,7 +4,7 @@ import dev.muster.api.TimeAndRandomness;
 import dev.muster.dial.Outbound;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.upgrade.Conversion;
+import dev.muster.manager.loop.Conversion;
 import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;

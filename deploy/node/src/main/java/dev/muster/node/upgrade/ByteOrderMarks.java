@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Stack;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

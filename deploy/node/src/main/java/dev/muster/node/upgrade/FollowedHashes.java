@@ -5,9 +5,9 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.SpecHashes;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.FollowedStacks;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

@@ -8,8 +8,8 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.image.ImageBuilds;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

@@ -6,8 +6,8 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

@@ -6,10 +6,10 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Notifications;
 import dev.muster.api.ReceiverProgress;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.settings.ClusterSettings;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

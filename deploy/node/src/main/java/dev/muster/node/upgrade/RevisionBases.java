@@ -2,8 +2,8 @@ package dev.muster.node.upgrade;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

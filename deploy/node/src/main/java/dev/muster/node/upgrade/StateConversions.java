@@ -1,6 +1,6 @@
 package dev.muster.node.upgrade;
 
-import dev.muster.manager.upgrade.Conversion;
+import dev.muster.manager.loop.Conversion;
 import java.util.List;
 
 /** The conversions of the cluster's state. The leader runs them by their levels, and within a level in this order. */

@@ -4,10 +4,10 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.upgrade.Conversion;
 import java.time.Instant;
 import java.util.stream.Stream;
 

@@ -3,10 +3,10 @@ package dev.muster.node.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Verdict;
-import dev.muster.manager.upgrade.Conversion;
 
 /** Runs conversions as a leader does, and checks that the reducer accepts them and that one round is enough. */
 final class ConvertedState {

@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;

@@ -3,6 +3,7 @@ package dev.muster.manager.upgrade;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.FeatureLevel;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.UpgradeGate;

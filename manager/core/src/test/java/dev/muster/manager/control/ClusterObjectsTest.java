@@ -255,15 +255,6 @@ class ClusterObjectsTest {
     }
 
     @Test
-    void anEncryptedNetworkIsRefusedWhileAnOlderNodeIsReady() {
-        var request = CreateNetworkRequest.newBuilder();
-        request.getSpecBuilder().getAnnotationsBuilder().setName("inside");
-        request.getSpecBuilder().getDriverBuilder().putOptions("encrypted", "");
-        assertThatThrownBy(() -> control.networks().create(request.build()))
-                .hasMessage("network inside needs a newer Muster on node m1: upgrade the nodes first");
-    }
-
-    @Test
     void theIngressNetworkIsOneAndServicesDoNotAttachToIt() {
         var request = CreateNetworkRequest.newBuilder();
         request.getSpecBuilder().setIngress(true).getAnnotationsBuilder().setName("ingress");

@@ -8,6 +8,7 @@ import dev.muster.api.Config;
 import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
+import dev.muster.manager.loop.Conversion;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.monitoring.health.UpgradeHealth;
 import dev.muster.manager.state.ChangeSetBuilder;

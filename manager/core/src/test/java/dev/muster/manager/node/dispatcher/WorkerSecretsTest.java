@@ -54,7 +54,8 @@ class WorkerSecretsTest {
             """;
 
     private static final String MANAGERS_FIELDS = """
-            id meta default_address_pools subnet_size feature_level removed_nodes epoch active_data_key unlock_key
+            id meta default_address_pools subnet_size feature_level converted_level removed_nodes epoch
+            active_data_key unlock_key
             subnet_cursor data_key_rotation spec_changed_after api_clients dashboard vni_cursor last_backup saved_states
             notifications heartbeat_failure most_managers from_swarm kept_volumes stack_key_seeds unseen_losses
             """;

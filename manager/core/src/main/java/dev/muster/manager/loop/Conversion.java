@@ -1,4 +1,4 @@
-package dev.muster.manager.upgrade;
+package dev.muster.manager.loop;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.FeatureLevel;
