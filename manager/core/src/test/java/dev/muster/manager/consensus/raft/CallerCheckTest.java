@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemovedNode;
@@ -87,6 +88,7 @@ class CallerCheckTest {
 
         propose(new ChangeSetBuilder(TestManagers.AT, "test")
                 .create(Cluster.newBuilder()
+                        .setFeatureLevel(FeatureLevel.CURRENT)
                         .setId(TestManagers.CLUSTER)
                         .addRemovedNodes(RemovedNode.newBuilder().setNodeId("n8"))
                         .build()));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.DataKey;
+import dev.muster.api.FeatureLevel;
 import dev.muster.manager.consensus.raft.TestManagers.Manager;
 import dev.muster.manager.consensus.raft.disk.GroupDirectories;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -53,6 +54,7 @@ class KeyRotationTest {
         managers.followerTimeout(Duration.ofSeconds(1));
         first = managers.startLeading("n1");
         var cluster = Cluster.newBuilder()
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .setId(TestManagers.CLUSTER)
                 .setActiveDataKey(first.keys().active())
                 .build();

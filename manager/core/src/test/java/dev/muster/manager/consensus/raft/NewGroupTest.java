@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.Config;
+import dev.muster.api.FeatureLevel;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateLoader;
@@ -60,6 +61,7 @@ class NewGroupTest {
         assertThat(first.raft()
                         .propose(changes()
                                 .create(Cluster.newBuilder()
+                                        .setFeatureLevel(FeatureLevel.CURRENT)
                                         .setId(TestManagers.CLUSTER)
                                         .build())
                                 .build())
@@ -82,7 +84,10 @@ class NewGroupTest {
         var second = managers.add("n2", first);
         first.raft()
                 .propose(changes()
-                        .create(Cluster.newBuilder().setId(TestManagers.CLUSTER).build())
+                        .create(Cluster.newBuilder()
+                                .setFeatureLevel(FeatureLevel.CURRENT)
+                                .setId(TestManagers.CLUSTER)
+                                .build())
                         .build());
         first.raft().propose(config("old"));
         managers.stop(second, first);

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.manager.consensus.raft.TestManagers.Manager;
@@ -259,7 +260,7 @@ class RaftNodeTest {
     }
 
     private void snapshotsOnlyAfter(long entries) {
-        var cluster = Cluster.newBuilder().setId(TestManagers.CLUSTER);
+        var cluster = Cluster.newBuilder().setFeatureLevel(FeatureLevel.CURRENT).setId(TestManagers.CLUSTER);
         cluster.getSpecBuilder().setSnapshotInterval(entries);
         var change = new ChangeSetBuilder(AT, "test").create(cluster.build());
         assertThat(manager.raft().propose(change.build()).accepted()).isTrue();

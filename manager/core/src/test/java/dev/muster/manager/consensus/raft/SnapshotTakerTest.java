@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FeatureLevel;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,8 @@ class SnapshotTakerTest {
         assumeTrue(DiskSpace.of(directory).canKeepLog(), "the log is kept only while a GB is free");
         try (var managers = new TestManagers(directory, 5)) {
             var raft = managers.startLeading("n1").raft();
-            var cluster = Cluster.newBuilder().setId(TestManagers.CLUSTER);
+            var cluster =
+                    Cluster.newBuilder().setFeatureLevel(FeatureLevel.CURRENT).setId(TestManagers.CLUSTER);
             cluster.getSpecBuilder()
                     .setLogEntriesForSlowFollowers(KEPT)
                     .getAnnotationsBuilder()

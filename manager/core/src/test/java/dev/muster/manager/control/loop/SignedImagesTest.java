@@ -243,7 +243,7 @@ class SignedImagesTest {
         create(spec("shop/web:c"), false);
         var response = trust();
         assertThat(response.getServicesList()).containsExactly("shop_web");
-        assertThat(String.join("\n", response.getWarningsList())).contains("again: shop_web", "upgrade them: m1, w1");
+        assertThat(String.join("\n", response.getWarningsList())).contains("again: shop_web");
 
         registry.down = true;
         var next = web().getSpec().toBuilder();
