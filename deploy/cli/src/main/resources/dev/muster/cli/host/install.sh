@@ -30,9 +30,19 @@ when_unlocked() {
     done
 }
 
+apt_install() {
+    when_unlocked apt-get install --quiet --yes --no-remove \
+        -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
+}
+
 install_packages() {
-    when_unlocked apt-get install --quiet --yes --reinstall --no-remove \
-        -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$work"/*.deb
+    # shellcheck disable=SC2016 # dpkg's variables
+    if dpkg-query --show --showformat '${db:Status-Status}\n' muster muster-docker 2>/dev/null | grep -qE 'half|unpacked'; then
+        # apt cannot reinstall from a file what a power failure has left half installed.
+        when_unlocked dpkg --unpack "$work"/*.deb && apt_install --fix-broken
+    else
+        apt_install --reinstall "$work"/*.deb
+    fi
 }
 
 # apt's lists may be empty or name files that are gone, and a power failure may have interrupted dpkg.
