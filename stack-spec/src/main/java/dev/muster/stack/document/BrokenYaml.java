@@ -1,6 +1,8 @@
 package dev.muster.stack.document;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.composer.ComposerException;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -19,6 +21,11 @@ final class BrokenYaml {
     /** A text without quotes cannot begin with one of these. */
     private static final String RESERVED = "*&!@`%";
 
+    private static final List<String> CONFLICT_MARKERS = List.of("<<<<<<<", "=======", ">>>>>>>");
+
+    /** A key before its value. If it has other characters, those are the more likely cause. */
+    private static final Pattern KEY = Pattern.compile("[ -9;-~]*+: ++");
+
     private BrokenYaml() {}
 
     static Problem explain(String file, String text, MarkedYAMLException broken) {
@@ -29,7 +36,22 @@ final class BrokenYaml {
                 : runaway(text, failed).orElse(failed);
         String said =
                 String.valueOf(broken.getProblem()).replaceAll("\\s+", " ").strip();
-        return new Problem(Position.of(file, begin), "yaml: " + cause(text, begin, broken), "the parser says: " + said);
+        String hint = "the parser says: " + said;
+        if (continuesValue(text, begin, failed)) {
+            return new Problem(
+                    Position.of(file, failed),
+                    "yaml: this line is indented too far, so it continues the value in line " + (begin.getLine() + 1),
+                    hint);
+        }
+        return new Problem(Position.of(file, begin), "yaml: " + cause(text, begin, broken), hint);
+    }
+
+    /** Whether a key was taken for more text of the value above it, which has no quotes. */
+    private static boolean continuesValue(String text, Mark begin, Mark failed) {
+        return begin.getLine() < failed.getLine()
+                && letterAt(text, failed) == ':'
+                && "\"'".indexOf(letterAt(text, begin)) < 0
+                && KEY.matcher(before(text, begin)).matches();
     }
 
     /**
@@ -65,6 +87,11 @@ final class BrokenYaml {
         if (text.startsWith("```", offset(text, begin))) {
             return "``` is Markdown, not YAML: delete this line";
         }
+        if (CONFLICT_MARKERS.stream()
+                .anyMatch(marker -> text.startsWith(
+                        marker, offset(text, begin) - before(text, begin).length()))) {
+            return "unresolved merge conflict: keep one of the two versions, and delete the lines with <<<<<<<, ======= and >>>>>>>";
+        }
         if (broken instanceof ComposerException && letter == '*') {
             return "no anchor has this name: define it with &, or put quotes around the value";
         }
@@ -90,10 +117,18 @@ final class BrokenYaml {
         if (letter == '"' && broken instanceof ScannerException) {
             return "in double quotes, a \\ must be written as \\\\";
         }
-        int offset = offset(text, begin);
-        return text.substring(offset - begin.getColumn(), offset).isBlank()
-                ? "wrong indentation: the keys of a mapping, and the items of a list, must begin in the same column"
-                : "the whole value needs quotes";
+        if (!before(text, begin).isBlank()) {
+            return "the whole value needs quotes";
+        }
+        return open != null && open.getColumn() == begin.getColumn()
+                ? "a list and a mapping are mixed: begin all lines of this block with a dash, or none"
+                : "wrong indentation: the keys of a mapping, and the items of a list, must begin in the same column";
+    }
+
+    /** The part of a position's line before it. */
+    private static String before(String text, Mark mark) {
+        int offset = offset(text, mark);
+        return text.substring(text.offsetByCodePoints(offset, -mark.getColumn()), offset);
     }
 
     /** The character at a position, or -1 at the end of the text. */

@@ -29,8 +29,10 @@ class BrokenYamlTest {
         ····image: x⏎···api:               => 4:4  => wrong indentation
         ····test: [x]⏎······user: y        => 4:7  => wrong indentation
         ····ports:⏎······- 80⏎·····- 81    => 5:6  => wrong indentation
-        ····a:⏎······- b⏎······c: d        => 5:7  => wrong indentation
-        ····image: x⏎······user: y         => 3:12 => or the next is indented wrongly
+        ····a:⏎······- b⏎······c: d        => 5:7  => a list and a mapping are mixed
+        ····a:⏎······c: d⏎······- b        => 5:7  => a list and a mapping are mixed
+        ····a: b⏎<<<<<<<·HEAD⏎····c: d     => 4:1  => unresolved merge conflict
+        ····image: x⏎······user: y         => 4:11 => indented too far, so it continues the value in line 3
         ····image:x⏎····user: y            => 3:5  => a colon or the space after it is missing
         ····image: x⏎····user:y⏎····a: b   => 4:5  => a colon or the space after it is missing
         ····deploy⏎······mode: y           => 3:5  => a colon or the space after it is missing

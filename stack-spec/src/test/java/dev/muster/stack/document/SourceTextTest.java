@@ -2,7 +2,10 @@ package dev.muster.stack.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -58,5 +61,17 @@ class SourceTextTest {
                     f:5:1: this line sets no variable (expected NAME=VALUE)
                     f:6:1: E's value has the character U+201C, left double quotation mark: replace or delete it\
                     """);
+    }
+
+    @Test
+    void linesThatWereAppendedInAnotherEncodingAreNotLost() throws IOException {
+        var file = new ByteArrayOutputStream();
+        file.write("\uFEFFA=1\n".getBytes(StandardCharsets.UTF_16LE));
+        file.write("ZZ=12\n".getBytes(StandardCharsets.UTF_8));
+        var problems = new Problems();
+
+        EnvLines.read("f", file.toByteArray(), problems, new Problems());
+
+        assertThat(problems.all()).singleElement().asString().startsWith("f:2:1: this line is in another encoding");
     }
 }
