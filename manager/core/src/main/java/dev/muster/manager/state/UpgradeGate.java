@@ -39,7 +39,7 @@ public final class UpgradeGate {
             return Optional.empty();
         }
         if (isTooOld(state)) {
-            return Optional.of(FeatureLevel.tooOld("another manager"));
+            return Optional.of(FeatureLevel.tooOld("a manager of this cluster"));
         }
         return changeSet.getChangesList().stream().map(Change::getObject).anyMatch(UpgradeGate::isNew)
                 ? Optional.of("this change requires Muster " + FeatureLevel.CURRENT_RELEASE

@@ -100,7 +100,7 @@ public final class ClusterUpgrade {
             raise();
         }
         if (UpgradeGate.isTooOld(state())) {
-            return waitFor(FeatureLevel.tooOld("another manager"));
+            return waitFor(FeatureLevel.tooOld("a manager of this cluster"));
         }
         serving = convert();
         if (serving) {

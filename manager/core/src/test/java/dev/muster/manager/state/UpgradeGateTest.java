@@ -66,7 +66,7 @@ class UpgradeGateTest {
         var gate = ProposalGate.of(at(FeatureLevel.PREVIOUS - 1));
 
         assertThat(gate.apply(creating("CreateConfig")))
-                .contains(new ProposalResult.Refused(FeatureLevel.tooOld("another manager")));
+                .contains(new ProposalResult.Refused(FeatureLevel.tooOld("a manager of this cluster")));
         assertThat(gate.apply(creating(UpgradeGate.UPGRADE))).isEmpty();
     }
 

@@ -125,6 +125,11 @@ class ClusterUpgradeTest {
 
         assertThat(state().featureLevel()).isEqualTo(FeatureLevel.PREVIOUS);
         assertThat(served).containsExactly(List.of("b"));
+        assertThat(UpgradeHealth.notes(state()))
+                .singleElement()
+                .asString()
+                .as("node upgrade would refuse that node")
+                .endsWith("install the package on the others.");
     }
 
     @Test

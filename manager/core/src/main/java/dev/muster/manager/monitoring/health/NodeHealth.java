@@ -176,7 +176,10 @@ public final class NodeHealth {
                         + new Age(Timestamps.instant(status.getSince()), now).plainMinute() + ".";
             case NODE_DISCONNECTED ->
                 status.hasAwaitedUntil() ? "Its daemon was stopped." : "It has lost the connection to its manager.";
-            default -> "The leader has not heard from it yet. With a new leader, this can take ten seconds.";
+            default ->
+                UpgradeHealth.advice(node).isPresent()
+                        ? "It has not registered with this leader."
+                        : "The leader has not heard from it yet. With a new leader, this can take ten seconds.";
         };
     }
 

@@ -4,6 +4,7 @@ import dev.muster.api.FeatureLevel;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.Node;
+import dev.muster.api.text.ShownText;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.UpgradeGate;
@@ -24,15 +25,18 @@ public final class UpgradeHealth {
         if (UpgradeGate.isCurrent(state)) {
             return List.of(unfinished + "the leader is converting the stored state.");
         }
-        var behind = UpgradeGate.nodesBehind(state).stream()
+        var behind = UpgradeGate.nodesBehind(state);
+        if (behind.isEmpty()) {
+            return List.of(unfinished + "it waits until all managers answer, and none has the option --feature-level.");
+        }
+        var names = behind.stream()
                 .map(node -> NodeName.of(state, node.getId()))
                 .sorted()
                 .toList();
-        return List.of(unfinished
-                + (behind.isEmpty()
-                        ? "it waits until all managers answer, and none has the option --feature-level."
-                        : "it waits for " + Words.few(behind)
-                                + ".\nRemove nodes that are lost, and upgrade the others: muster node upgrade"));
+        var how = behind.stream().anyMatch(UpgradeGate::isTooOld)
+                ? "install the package on the others."
+                : "upgrade the others: muster node upgrade";
+        return List.of(unfinished + "it waits for " + Words.few(names) + ".\nRemove nodes that are lost, and " + how);
     }
 
     static Optional<HealthProblem> tooOld(ClusterState state) {
@@ -47,14 +51,18 @@ public final class UpgradeHealth {
                                 "is not upgraded yet")
                         .setWhy("Managers with " + FeatureLevel.CURRENT_RELEASE
                                 + " accept no changes and restart no tasks until they are the majority.")
-                        .setFix(Words.sentence(FeatureLevel.tooOld("another manager")))
+                        .setFix(Words.sentence(FeatureLevel.tooOld("a manager of this cluster"))
+                                + "\nTo find it, run this on each manager: muster version")
                         .build());
     }
 
-    /** For a node that is not connected. */
+    /** For a node that is not connected. It may have been upgraded since, because only a registration tells that. */
     static Optional<String> advice(Node node) {
         return UpgradeGate.isTooOld(node)
-                ? Optional.of(Words.sentence(FeatureLevel.tooOld("its daemon")))
+                ? Optional.of("It last ran version "
+                        + ShownText.line(node.getDescription().getEngineVersion())
+                        + ", which the managers refuse. Install " + FeatureLevel.CURRENT_RELEASE
+                        + " there. If it has that, `muster info` there says what is wrong.")
                 : Optional.empty();
     }
 }
