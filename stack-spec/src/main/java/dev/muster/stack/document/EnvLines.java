@@ -1,6 +1,5 @@
 package dev.muster.stack.document;
 
-import dev.muster.api.text.FileText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +17,6 @@ public final class EnvLines {
     /** The start of a line that is written as in a shell script or in YAML. */
     private static final Pattern MEANT = Pattern.compile("((?:export\\s++)?(" + NAME + ")(?:\\s*+(?==)|: ))");
 
-    /** Lines in UTF-8 that were appended to a file in UTF-16 are valid there, and would pass as one name without a value. */
-    private static final Pattern APPENDED = Pattern.compile("\\P{ASCII}+");
-
     private EnvLines() {}
 
     /**
@@ -33,14 +29,11 @@ public final class EnvLines {
     /** The variables in their order. Warns if a line probably does not mean what its author wants. */
     public static List<Variable> read(String file, byte[] bytes, Problems problems, Problems warnings) {
         List<Variable> variables = new ArrayList<>();
-        boolean wide = FileText.isWide(bytes);
         int number = 0;
         for (String raw : lines(SourceText.decode(file, bytes, problems).orElse(""))) {
             Position at = new Position(file, ++number, 1);
             String line = raw.stripLeading();
-            if (wide && APPENDED.matcher(line).matches()) {
-                problems.add(at, "this line is in another encoding than the lines above", "save the file as UTF-8");
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
                 variable(at, line, problems, warnings).ifPresent(variables::add);
             }
         }

@@ -70,7 +70,7 @@ class SourceTextTest {
         file.write("ZZ=12\n".getBytes(StandardCharsets.UTF_8));
         var problems = new Problems();
 
-        EnvLines.read("f", file.toByteArray(), problems, new Problems());
+        assertThat(SourceText.decode("f", file.toByteArray(), problems)).isEmpty();
 
         assertThat(problems.all()).singleElement().asString().startsWith("f:2:1: this line is in another encoding");
     }
