@@ -10,6 +10,7 @@ import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlGrpc;
 import dev.muster.api.DispatcherGrpc;
+import dev.muster.api.FeatureLevel;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.LogBrokerGrpc;
@@ -134,7 +135,9 @@ class StandingStreamsTest {
 
     private static Heard<SessionMessage> register(ManagedChannel connection) {
         var session = new Heard<SessionMessage>();
-        DispatcherGrpc.newStub(connection).session(SessionRequest.getDefaultInstance(), session);
+        var request = SessionRequest.newBuilder();
+        request.getDescriptionBuilder().setFeatureLevel(FeatureLevel.CURRENT);
+        DispatcherGrpc.newStub(connection).session(request.build(), session);
         return session;
     }
 
