@@ -17,6 +17,9 @@ public final class EnvLines {
     /** The start of a line that is written as in a shell script or in YAML. */
     private static final Pattern MEANT = Pattern.compile("((?:export\\s++)?(" + NAME + ")(?:\\s*+(?==)|: ))");
 
+    /** A name without a value is a variable of the caller's shell, and no shell has such names. */
+    private static final Pattern NO_SHELL_NAME = Pattern.compile("\\P{ASCII}{2,}+");
+
     private EnvLines() {}
 
     /**
@@ -74,8 +77,20 @@ public final class EnvLines {
             }
             return Optional.empty();
         }
+        if (equals < 0 && !acceptsAlone(at, name, problems)) {
+            return Optional.empty();
+        }
         warn(at, name, equals >= 0, value, warnings);
         return Optional.of(new Variable(at, name, equals < 0 ? Optional.empty() : Optional.of(value)));
+    }
+
+    /** Whether a line may have this name without a value. If not, a problem is added. */
+    public static boolean acceptsAlone(Position at, String name, Problems problems) {
+        if (NO_SHELL_NAME.matcher(name).matches()) {
+            problems.add(at, "this line sets no variable", "expected NAME=VALUE, in the encoding of the lines above");
+            return false;
+        }
+        return true;
     }
 
     private static void warn(Position at, String name, boolean valued, String value, Problems warnings) {

@@ -86,6 +86,10 @@ public final class DotEnv {
             at = name.end();
             String key = name.group(1);
             Optional<String> value = name.group(2) == null ? Optional.empty() : Optional.of(value(key));
+            if (value.isEmpty() && !EnvLines.acceptsAlone(position(), key, problems)) {
+                mistakes++;
+                continue;
+            }
             variables.add(new EnvLines.Variable(position(), key, value));
             if (value.isPresent()) {
                 Lookalikes.atTheEnds(value.get())

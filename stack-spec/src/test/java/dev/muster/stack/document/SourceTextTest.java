@@ -2,10 +2,12 @@ package dev.muster.stack.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.stack.interpolate.DotEnv;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -70,8 +72,13 @@ class SourceTextTest {
         file.write("ZZ=12\n".getBytes(StandardCharsets.UTF_8));
         var problems = new Problems();
 
-        assertThat(SourceText.decode("f", file.toByteArray(), problems)).isEmpty();
+        EnvLines.read("f", file.toByteArray(), problems, new Problems());
+        DotEnv.read("g", file.toByteArray(), Map.of(), problems, new Problems());
 
-        assertThat(problems.all()).singleElement().asString().startsWith("f:2:1: this line is in another encoding");
+        assertThat(problems.all())
+                .map(Problem::toString)
+                .containsExactly(
+                        "f:2:1: this line sets no variable (expected NAME=VALUE, in the encoding of the lines above)",
+                        "g:2:1: this line sets no variable (expected NAME=VALUE, in the encoding of the lines above)");
     }
 }
