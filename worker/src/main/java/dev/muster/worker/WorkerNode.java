@@ -265,6 +265,7 @@ public final class WorkerNode implements AutoCloseable {
                                 devices, agent.controllers().tasks()))
                         .mergeFrom(storage.describe())
                         .setNetwork(services.networks().describe())
+                        .addAllVolumes(services.volumes().reporter().unreported())
                         .addAllPlugins(NodeDescriptions.plugins(services.volumes()))
                         .addAllCsiDrivers(services.csi().drivers())
                         .build(),

@@ -36,7 +36,6 @@ final class LeaderWatch implements StreamObserver<LeaderNotice> {
 
     @Override
     public void onError(Throwable failure) {
-
         onCompleted();
     }
 

@@ -3,8 +3,8 @@ package dev.muster.worker.agent;
 import dev.muster.api.ReportVolumesRequest;
 
 /**
- * Refuses a manager from before the last release. It must not even get a registration: it would take the node's
- * description, which names no volumes, as proof that they were deleted.
+ * Refuses a manager from before the last release. It must not even get a registration: it would show the node as
+ * ready, and give it tasks that never start.
  */
 final class ManagerVersion {
     private ManagerVersion() {}

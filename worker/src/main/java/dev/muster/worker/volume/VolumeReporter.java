@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +42,9 @@ public final class VolumeReporter {
     /** A look at this many volumes takes about a hundredth of the pause, which grows with their number. */
     private static final int VOLUMES_PER_PAUSE = 2000;
 
+    /** The limit for {@link #unreported}: half of the managers' limit for a node's description. */
+    private static final int MAX_NAME_BYTES = 32 * 1024;
+
     private final Path root;
     private final VolumeInventory inventory;
     private final RemovedVolumes removed;
@@ -48,6 +53,7 @@ public final class VolumeReporter {
     private final AtomicReference<Set<String>> expired = new AtomicReference<>(Set.of());
     private final AtomicReference<Set<String>> unneeded = new AtomicReference<>(Set.of());
     private volatile Map<String, ReportedVolume> lastFound = Map.of();
+    private volatile boolean everStored;
     private final StateLock lock = new StateLock();
     // Guarded by the lock.
     private long requested;
@@ -89,6 +95,38 @@ public final class VolumeReporter {
         wake();
         long own = lock.read(() -> requested);
         lock.await(() -> reported >= own);
+    }
+
+    /**
+     * The names of the volumes with content, until the managers have stored a report. They belong in the node's
+     * description: a leader of the last release stores no report while another manager is older, and takes a volume
+     * that the description lacks as deleted.
+     */
+    public List<String> unreported() {
+        if (everStored) {
+            return List.of();
+        }
+        var names = new ArrayList<String>();
+        int bytes = 0;
+        for (var volume : onDisk().values()) {
+            if (volume.getContent() != ReportedVolume.Content.EMPTY) {
+                bytes += volume.getName().length();
+                if (bytes > MAX_NAME_BYTES) {
+                    break;
+                }
+                names.add(volume.getName());
+            }
+        }
+        return names;
+    }
+
+    private Map<String, ReportedVolume> onDisk() {
+        try {
+            return inventory.all();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot list {0}: {1}", root, e.getMessage());
+            return lastFound;
+        }
     }
 
     /**
@@ -184,6 +222,7 @@ public final class VolumeReporter {
                 unneeded.set(names);
             }
             if (answer.getStored()) {
+                everStored = true;
                 status = Optional.of(report.getStatus());
                 for (var volume : report.getVolumesList()) {
                     sent.compute(volume.getName(), (name, _) -> volume.equals(absent(name)) ? null : volume);

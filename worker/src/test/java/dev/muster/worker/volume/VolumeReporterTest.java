@@ -69,6 +69,21 @@ class VolumeReporterTest {
         assertThat(reporter.mayDelete(expired)).isEmpty();
     }
 
+    @Test
+    void volumesWithContentAreNamedUntilAReportIsStored() throws IOException {
+        fill("db");
+        volumes.create(new VolumeRequest("empty", "", Map.of(), Map.of(), false));
+        assertThat(volumes.reporter().unreported()).containsExactly("db");
+
+        stored = false;
+        next();
+        assertThat(volumes.reporter().unreported()).containsExactly("db");
+
+        stored = true;
+        next();
+        assertThat(volumes.reporter().unreported()).isEmpty();
+    }
+
     private Path fill(String name) throws IOException {
         return Files.writeString(
                 volumes.create(new VolumeRequest(name, "", Map.of(), Map.of(), false))
