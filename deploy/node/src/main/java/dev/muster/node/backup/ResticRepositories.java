@@ -121,7 +121,7 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
 
     private static Optional<String> sendImages(ImageBackups to, ClusterState state, String manager, Instant at)
             throws InterruptedException {
-        // Nobody could mend the lack of a lost image that only an old revision names.
+        // Nobody could bring back a lost image that only an old revision names.
         var wanted = ImageHealth.kept(state).stream()
                 .filter(one -> one.isCurrent() || !one.isLost())
                 .toList();

@@ -51,11 +51,11 @@ final class Mishaps {
         over = true;
         events.add("everything is healed");
         network.heal();
-        managers.forEach(this::mend);
-        workers.forEach(this::mend);
+        managers.forEach(this::repair);
+        workers.forEach(this::repair);
     }
 
-    private void mend(SimulatedManager manager) {
+    private void repair(SimulatedManager manager) {
         manager.host().setClock(Duration.ZERO);
         if (manager.host().suspended()) {
             manager.host().resume();
@@ -65,7 +65,7 @@ final class Mishaps {
         }
     }
 
-    private void mend(WorkerProcess worker) {
+    private void repair(WorkerProcess worker) {
         worker.host().setClock(Duration.ZERO);
         if (worker.host().suspended()) {
             worker.host().resume();

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a service is not healthy: the last task that failed or why tasks wait, what was changed before, and what mends
+ * Why a service is not healthy: the last task that failed or why tasks wait, what was changed before, and what fixes
  * it. Pure.
  *
  * @param task the task whose last log lines may explain more; empty if none has started
