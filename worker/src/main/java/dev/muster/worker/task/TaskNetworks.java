@@ -255,7 +255,6 @@ public final class TaskNetworks {
                         Code.NO_ADDRESS,
                         "no address in network " + request.getPlace().getNetworkId() + " within "
                                 + DurationText.exact(TIMEOUT) + ": all of them may be in use"));
-
         return request.getPlace().toBuilder()
                 .setNetworkId(endpoint.getNetworkId())
                 .setAddress(endpoint.getAddress())

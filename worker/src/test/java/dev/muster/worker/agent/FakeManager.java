@@ -356,7 +356,6 @@ public final class FakeManager implements AutoCloseable {
     private final class Calls extends NodeChannelGrpc.NodeChannelImplBase {
         @Override
         public void listen(ListenRequest request, StreamObserver<CallAnnouncement> responses) {
-
             listeners.add(responses);
         }
 

@@ -83,7 +83,6 @@ final class RunCommands {
     }
 
     private static CreateContainerResponse withImage(Invocation invocation, StandaloneSpec spec) {
-
         var image = spec.getContainer().getImage();
         if (!invocation.text("pull").equals("always")) {
             try {

@@ -54,7 +54,6 @@ final class NodeUpdate {
             throw new CommandFailure("--move-volumes needs --availability drain");
         }
         var timeout = timeout(invocation, availability);
-
         if (invocation.is("move-volumes")) {
             // Wrong flags are refused before anything moves.
             DrainedVolumes.move(

@@ -85,7 +85,6 @@ public final class PortCheck {
                 case "invalid_argument", "failed_precondition" -> {
                     return new Findings(List.of(failure.daemonMessage()), List.of());
                 }
-
                 case "unimplemented" -> chosen.forEach(node -> findings.notTested(node, failure.daemonMessage()));
                 default -> throw failure;
             }

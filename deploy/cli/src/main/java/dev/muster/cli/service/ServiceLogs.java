@@ -59,7 +59,6 @@ final class ServiceLogs {
         if (target.tty() && !invocation.is("raw")) {
             throw new CommandFailure("tty service logs only supported with --raw");
         }
-
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(target.selector())
                 .setOptions(options())
@@ -103,7 +102,6 @@ final class ServiceLogs {
     }
 
     private void print(ServiceLogsResponse response) {
-
         PrintStream last = invocation.console().out();
         for (LogMessage message : response.getMessagesList()) {
             PrintStream out = message.getStream() == LogStream.LOG_STDERR

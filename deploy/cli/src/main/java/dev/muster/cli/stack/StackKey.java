@@ -72,7 +72,6 @@ final class StackKey {
                 if (failure.code().equals("invalid_argument")) {
                     throw new IOException(failure.daemonMessage(), failure);
                 }
-
                 throw new CommandFailure("could not decrypt " + request.getPath() + ": " + failure.getMessage());
             }
         });

@@ -103,7 +103,6 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         if (!builds.services().isEmpty() && !invocation.is("strict-swarm")) {
             invocation.warn("Not building " + String.join(", ", builds.services()) + ": use --build for that");
         }
-
         return this;
     }
 
@@ -116,7 +115,6 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
                         .setPlanBuilds(true)
                         .setResolveImage(ResolveImage.NEVER)
                         .build());
-
         return response.getBuildPlan();
     }
 

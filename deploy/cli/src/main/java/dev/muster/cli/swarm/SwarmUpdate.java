@@ -62,7 +62,6 @@ final class SwarmUpdate {
             spec.setNotifySecret(String.join(",", flags.list("notify")));
         }
         flags.find("notify-heartbeat").ifPresent(spec::setNotifyHeartbeatSecret);
-
         if (RouteFlags.areGiven(flags)) {
             RouteFlags.apply(flags, spec);
             RouteFlags.warnings(flags).forEach(invocation::warn);

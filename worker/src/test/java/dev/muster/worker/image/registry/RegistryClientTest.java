@@ -166,7 +166,6 @@ class RegistryClientTest {
 
     @Test
     void aProxyOnTheWayToHttpsIsToldTheHostAndTheProxysPassword() throws Exception {
-
         ImageReference ref = ImageReference.parse("registry.test:5000/team/app:1");
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -58,7 +58,6 @@ public final class BackupTargets {
     public SetBackupTargetResponse set(SetBackupTargetRequest request) {
         var address = new TargetAddress(request.getAddress());
         var read = transactions.read();
-
         var known = at(address, read);
         var credentials = request.getCredentials().isEmpty()
                 ? known.getState().getVariablesMap()

@@ -55,7 +55,6 @@ public final class NodeDisks {
     }
 
     private NodeContents networks(Node node) {
-
         return ask(
                 node,
                 NodeCall.CONTENTS,

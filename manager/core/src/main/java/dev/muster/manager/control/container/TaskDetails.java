@@ -92,7 +92,6 @@ public final class TaskDetails {
             for (; part.isPresent(); part = NodeAnswer.await(node, conversation, TIMEOUT)) {
                 receiver.accept(part.get());
             }
-
         } finally {
             permits.release();
         }

@@ -159,7 +159,6 @@ final class NodeReports {
         for (int tries = 1; ; tries++) {
             var state = states.current();
             inSession.run();
-
             var failure = propose(new VolumeReports(state, nodeId, clock.instant()).changes(report));
             if (failure.isEmpty() || failure.get() instanceof ProposalResult.Refused) {
                 // A full state cuts the list.

@@ -241,7 +241,6 @@ final class LogReading implements AutoCloseable {
 
     private void ask(String nodeId, Progress progress, AgentLink agent) {
         var question = NodeLogRequest.of(states.current(), nodeId, options(), progress.last);
-
         progress.link = agent;
         progress.move(Step.ASKED, nanoTime.getAsLong());
         agent.send(subscription.begin().toBuilder().setOptions(question).build());
