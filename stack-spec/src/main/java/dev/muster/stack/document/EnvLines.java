@@ -17,8 +17,8 @@ public final class EnvLines {
     /** The start of a line that is written as in a shell script or in YAML. */
     private static final Pattern MEANT = Pattern.compile("((?:export\\s++)?(" + NAME + ")(?:\\s*+(?==)|: ))");
 
-    /** A name without a value is a variable of the caller's shell, and no shell has such names. */
-    private static final Pattern NO_SHELL_NAME = Pattern.compile("\\P{ASCII}{2,}+");
+    /** Such a line has no equals sign, and is no name of a variable in the caller's shell either. */
+    private static final Pattern WITHOUT_ASCII = Pattern.compile("\\P{ASCII}{2,}+(?![^\\r\\n])");
 
     private EnvLines() {}
 
@@ -36,7 +36,7 @@ public final class EnvLines {
         for (String raw : lines(SourceText.decode(file, bytes, problems).orElse(""))) {
             Position at = new Position(file, ++number, 1);
             String line = raw.stripLeading();
-            if (!line.isEmpty() && !line.startsWith("#")) {
+            if (!line.isEmpty() && !line.startsWith("#") && !isGarbled(at, line, problems)) {
                 variable(at, line, problems, warnings).ifPresent(variables::add);
             }
         }
@@ -77,20 +77,17 @@ public final class EnvLines {
             }
             return Optional.empty();
         }
-        if (equals < 0 && !acceptsAlone(at, name, problems)) {
-            return Optional.empty();
-        }
         warn(at, name, equals >= 0, value, warnings);
         return Optional.of(new Variable(at, name, equals < 0 ? Optional.empty() : Optional.of(value)));
     }
 
-    /** Whether a line may have this name without a value. If not, a problem is added. */
-    public static boolean acceptsAlone(Position at, String name, Problems problems) {
-        if (NO_SHELL_NAME.matcher(name).matches()) {
+    /** Whether the text starts with a line that cannot be a variable in any dialect. If so, a problem is added. */
+    public static boolean isGarbled(Position at, CharSequence text, Problems problems) {
+        boolean garbled = WITHOUT_ASCII.matcher(text).lookingAt();
+        if (garbled) {
             problems.add(at, "this line sets no variable", "expected NAME=VALUE, in the encoding of the lines above");
-            return false;
         }
-        return true;
+        return garbled;
     }
 
     private static void warn(Position at, String name, boolean valued, String value, Problems warnings) {

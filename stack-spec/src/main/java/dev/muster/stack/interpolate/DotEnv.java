@@ -7,6 +7,7 @@ import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +79,11 @@ public final class DotEnv {
         Matcher name = NAME.matcher(text);
         while (mistakes < MAX_MISTAKES && skipBlanks()) {
             countLines();
+            if (EnvLines.isGarbled(position(), CharBuffer.wrap(text, at, text.length()), problems)) {
+                mistakes++;
+                at = endOfLine();
+                continue;
+            }
             if (!name.region(at, text.length()).lookingAt()) {
                 mistake("this line sets no variable", "expected NAME=VALUE");
                 at = endOfLine();
@@ -86,10 +92,6 @@ public final class DotEnv {
             at = name.end();
             String key = name.group(1);
             Optional<String> value = name.group(2) == null ? Optional.empty() : Optional.of(value(key));
-            if (value.isEmpty() && !EnvLines.acceptsAlone(position(), key, problems)) {
-                mistakes++;
-                continue;
-            }
             variables.add(new EnvLines.Variable(position(), key, value));
             if (value.isPresent()) {
                 Lookalikes.atTheEnds(value.get())

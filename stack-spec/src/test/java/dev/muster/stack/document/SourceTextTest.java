@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceTextTest {
 
@@ -65,11 +67,12 @@ class SourceTextTest {
                     """);
     }
 
-    @Test
-    void linesThatWereAppendedInAnotherEncodingAreNotLost() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"ZZ=12\n", "TAG=2.0\n", "TAG=20"})
+    void linesThatWereAppendedInAnotherEncodingAreNotLost(String appended) throws IOException {
         var file = new ByteArrayOutputStream();
         file.write("\uFEFFA=1\n".getBytes(StandardCharsets.UTF_16LE));
-        file.write("ZZ=12\n".getBytes(StandardCharsets.UTF_8));
+        file.write(appended.getBytes(StandardCharsets.UTF_8));
         var problems = new Problems();
 
         EnvLines.read("f", file.toByteArray(), problems, new Problems());
