@@ -17,9 +17,6 @@ public final class EnvLines {
     /** The start of a line that is written as in a shell script or in YAML. */
     private static final Pattern MEANT = Pattern.compile("((?:export\\s++)?(" + NAME + ")(?:\\s*+(?==)|: ))");
 
-    /** Such a line has no equals sign, and is no name of a variable in the caller's shell either. */
-    private static final Pattern WITHOUT_ASCII = Pattern.compile("\\P{ASCII}{2,}+(?![^\\r\\n])");
-
     private EnvLines() {}
 
     /**
@@ -36,7 +33,7 @@ public final class EnvLines {
         for (String raw : lines(SourceText.decode(file, bytes, problems).orElse(""))) {
             Position at = new Position(file, ++number, 1);
             String line = raw.stripLeading();
-            if (!line.isEmpty() && !line.startsWith("#") && !isGarbled(at, line, problems)) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
                 variable(at, line, problems, warnings).ifPresent(variables::add);
             }
         }
@@ -79,15 +76,6 @@ public final class EnvLines {
         }
         warn(at, name, equals >= 0, value, warnings);
         return Optional.of(new Variable(at, name, equals < 0 ? Optional.empty() : Optional.of(value)));
-    }
-
-    /** Whether the text starts with a line that cannot be a variable in any dialect. If so, a problem is added. */
-    public static boolean isGarbled(Position at, CharSequence text, Problems problems) {
-        boolean garbled = WITHOUT_ASCII.matcher(text).lookingAt();
-        if (garbled) {
-            problems.add(at, "this line sets no variable", "expected NAME=VALUE, in the encoding of the lines above");
-        }
-        return garbled;
     }
 
     private static void warn(Position at, String name, boolean valued, String value, Problems warnings) {

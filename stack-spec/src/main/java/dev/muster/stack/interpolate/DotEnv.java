@@ -7,7 +7,6 @@ import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problem;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
-import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -79,11 +78,6 @@ public final class DotEnv {
         Matcher name = NAME.matcher(text);
         while (mistakes < MAX_MISTAKES && skipBlanks()) {
             countLines();
-            if (EnvLines.isGarbled(position(), CharBuffer.wrap(text, at, text.length()), problems)) {
-                mistakes++;
-                at = endOfLine();
-                continue;
-            }
             if (!name.region(at, text.length()).lookingAt()) {
                 mistake("this line sets no variable", "expected NAME=VALUE");
                 at = endOfLine();

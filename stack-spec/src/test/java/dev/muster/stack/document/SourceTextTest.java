@@ -2,16 +2,9 @@ package dev.muster.stack.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.stack.interpolate.DotEnv;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceTextTest {
 
@@ -65,23 +58,5 @@ class SourceTextTest {
                     f:5:1: this line sets no variable (expected NAME=VALUE)
                     f:6:1: E's value has the character U+201C, left double quotation mark: replace or delete it\
                     """);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ZZ=12\n", "TAG=2.0\n", "TAG=20"})
-    void linesThatWereAppendedInAnotherEncodingAreNotLost(String appended) throws IOException {
-        var file = new ByteArrayOutputStream();
-        file.write("\uFEFFA=1\n".getBytes(StandardCharsets.UTF_16LE));
-        file.write(appended.getBytes(StandardCharsets.UTF_8));
-        var problems = new Problems();
-
-        EnvLines.read("f", file.toByteArray(), problems, new Problems());
-        DotEnv.read("g", file.toByteArray(), Map.of(), problems, new Problems());
-
-        assertThat(problems.all())
-                .map(Problem::toString)
-                .containsExactly(
-                        "f:2:1: this line sets no variable (expected NAME=VALUE, in the encoding of the lines above)",
-                        "g:2:1: this line sets no variable (expected NAME=VALUE, in the encoding of the lines above)");
     }
 }
