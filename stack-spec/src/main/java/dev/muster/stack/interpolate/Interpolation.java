@@ -28,7 +28,6 @@ public final class Interpolation {
     private final Problems warnings;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> warnedOf = new TreeSet<>();
-    private boolean missesRequired;
 
     public Interpolation(Map<String, String> environment, Dialect dialect, Problems problems, Problems warnings) {
         this.environment = environment;
@@ -52,11 +51,6 @@ public final class Interpolation {
     /** The variables that the documents name. */
     public Set<String> names() {
         return Collections.unmodifiableSet(names);
-    }
-
-    /** Whether a variable was not set and has no default. */
-    public boolean missesAny() {
-        return missesRequired || !warnedOf.isEmpty();
     }
 
     /**
@@ -111,7 +105,7 @@ public final class Interpolation {
                 yield scalar;
             }
             case Template.Outcome.Required(String name, String message) -> {
-                missesRequired = true;
+                names.add(name);
                 String text = "error while interpolating " + String.join(".", path) + ": " + message;
                 problems.add(scalar.at(), text, "", new Problem.MissingVariable(name));
                 yield scalar;

@@ -71,9 +71,7 @@ record FileLoader(LoadContext context, boolean interpolate) {
                 new Interpolation(context.variables().all(), context.dialect(), context.problems(), notices);
         Value result = interpolation.apply(document);
         context.variables().used(interpolation.names());
-        if (interpolation.missesAny()) {
-            context.variables().unread().forEach(context.problems()::add);
-        }
+        context.variables().reportUnread(context.problems());
         return result;
     }
 
@@ -90,6 +88,7 @@ record FileLoader(LoadContext context, boolean interpolate) {
                     kind.getKey(),
                     all -> entries((Value.Mapping) all, (name, field) -> sections.load(kind.getValue(), name, field)));
         }
+        context.variables().reportUnread(context.problems());
         return result;
     }
 

@@ -97,9 +97,14 @@ public final class Variables {
         return new Variables(result.callers, result.all, encoding.all(), asked);
     }
 
-    /** The reasons why the file .env could not be read: a missing variable may be in that file. */
-    List<Problem> unread() {
-        return unread;
+    /**
+     * Adds the reasons why the file .env could not be read, if a variable that was used so far is not set. It may be in that
+     * file, so its default would be the wrong value. Every stack asks for its profiles, so these do not count.
+     */
+    public void reportUnread(Problems problems) {
+        if (names.stream().anyMatch(name -> !all.containsKey(name) && !name.equals(StackLoader.PROFILES))) {
+            unread.stream().filter(problem -> !problems.all().contains(problem)).forEach(problems::add);
+        }
     }
 
     /** All variables, for templates. */
