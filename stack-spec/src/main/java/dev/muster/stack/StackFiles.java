@@ -210,7 +210,6 @@ public record StackFiles(
 
     /** Refuses the variables in use whose bytes were not text. Java has replaced such bytes with U+FFFD. */
     private void checkEncoding(LoadContext context) {
-        context.variables().reportUnread(context.problems());
         for (String name : new TreeSet<>(context.variables().names())) {
             if (environment.getOrDefault(name, "").contains("\uFFFD")) {
                 context.problems()

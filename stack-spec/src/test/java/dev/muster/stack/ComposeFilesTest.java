@@ -243,10 +243,20 @@ class ComposeFilesTest {
     @Test
     void aVariableThatMayBeInAnUnreadableFileIsNotTakenForEmpty() {
         byte[] windows = "PASSWORD=K\u00E4se".getBytes(Charset.forName("windows-1252"));
-        for (String use : List.of("hostname: a$PASSWORD", "user: '${PASSWORD:-b}'", "environment: [PASSWORD]")) {
+        for (String use : List.of(
+                "hostname: a$PASSWORD",
+                "user: '${PASSWORD:-b}'",
+                "environment: [PASSWORD]",
+                "build: {context: ., args: [PASSWORD]}",
+                "profiles: [debug]")) {
             assertThat(Stacks.service(use).file("/stack/.env", windows).problems())
                     .isEqualTo("/stack/.env:1:11: the text is not UTF-8 (save the file as UTF-8)");
         }
+        assertThat(Stacks.of("include: [db/a.yml]")
+                        .file("/stack/db/a.yml", "services: {db: {image: x, environment: [PASSWORD]}}")
+                        .file("/stack/db/.env", windows)
+                        .problems())
+                .startsWith("/stack/db/.env:1:11: the text is not UTF-8");
         var other = Stacks.service("hostname: a$NAME").with("NAME", "b").file("/stack/.env", windows);
         assertThat(container(other).getHostname()).isEqualTo("ab");
     }

@@ -71,7 +71,7 @@ record FileLoader(LoadContext context, boolean interpolate) {
                 new Interpolation(context.variables().all(), context.dialect(), context.problems(), notices);
         Value result = interpolation.apply(document);
         context.variables().used(interpolation.names());
-        context.variables().reportUnread(context.problems());
+        context.variables().reportUnread(interpolation.names(), context.problems());
         return result;
     }
 
@@ -88,7 +88,6 @@ record FileLoader(LoadContext context, boolean interpolate) {
                     kind.getKey(),
                     all -> entries((Value.Mapping) all, (name, field) -> sections.load(kind.getValue(), name, field)));
         }
-        context.variables().reportUnread(context.problems());
         return result;
     }
 

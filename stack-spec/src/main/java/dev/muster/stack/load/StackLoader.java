@@ -5,8 +5,10 @@ import dev.muster.stack.document.Value;
 import dev.muster.stack.load.FileLoader.Loaded;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads stack files into one document in the long form. Loads each file with the files that it includes and extends,
@@ -45,6 +47,11 @@ public final class StackLoader {
         Optional<Value.Mapping> merged = merge(sources);
         if (merged.isEmpty() || context.dialect() != Dialect.COMPOSE) {
             return merged;
+        }
+        if (profiles.isEmpty()
+                && services(merged.get())
+                        .anyMatch(service -> !service.items("profiles").isEmpty())) {
+            context.variables().reportUnread(List.of(PROFILES), context.problems());
         }
         Value.Mapping stack = ComposeKeys.normal(Profiles.select(merged.get(), wanted(profiles)), context);
         return context.problems().none() ? Optional.of(stack) : Optional.empty();
@@ -88,7 +95,22 @@ public final class StackLoader {
                 "services",
                 services -> FileLoader.entries(
                         (Value.Mapping) services, (_, field) -> environments.resolve((Value.Mapping) field.value())));
+        context.variables().reportUnread(context.variables().names(), context.problems());
+        context.variables().reportUnread(passedOnToBuilds(document), context.problems());
         return inclusion.resolve(document, context);
+    }
+
+    /** The build arguments without a value. Only a build looks them up. */
+    private static List<String> passedOnToBuilds(Value.Mapping stack) {
+        return services(stack)
+                .flatMap(service -> service.part("build").part("args").fields().entrySet().stream())
+                .filter(argument -> argument.getValue().value().isNull())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Stream<Value.Mapping> services(Value.Mapping stack) {
+        return stack.part("services").fields().values().stream().map(field -> (Value.Mapping) field.value());
     }
 
     private boolean isOtherVersion(Value.Mapping earlier, Value.Mapping later) {

@@ -98,11 +98,11 @@ public final class Variables {
     }
 
     /**
-     * Adds the reasons why the file .env could not be read, if a variable that was used so far is not set. It may be in that
-     * file, so its default would be the wrong value. Every stack asks for its profiles, so these do not count.
+     * Adds the reasons why the file .env could not be read, if one of these variables is not set. It may be in that
+     * file, so its default would be the wrong value.
      */
-    public void reportUnread(Problems problems) {
-        if (names.stream().anyMatch(name -> !all.containsKey(name) && !name.equals(StackLoader.PROFILES))) {
+    void reportUnread(Collection<String> needed, Problems problems) {
+        if (!all.keySet().containsAll(needed)) {
             unread.stream().filter(problem -> !problems.all().contains(problem)).forEach(problems::add);
         }
     }
