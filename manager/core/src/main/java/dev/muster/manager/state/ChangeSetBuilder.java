@@ -32,6 +32,7 @@ public final class ChangeSetBuilder {
     private final String origin;
     private final Optional<Actor> actor;
     private Optional<AuditEntry> audit = Optional.empty();
+    private Optional<String> remark = Optional.empty();
     private final Map<ObjectKey, Change> changes = new LinkedHashMap<>();
     private final Map<ObjectKey, Requirement> requirements = new LinkedHashMap<>();
 
@@ -64,6 +65,16 @@ public final class ChangeSetBuilder {
     public ChangeSetBuilder audit(AuditEntry entry) {
         audit = Optional.of(entry);
         return this;
+    }
+
+    /** Puts something that the changed objects do not show first in the audit entry of a user's request. */
+    public ChangeSetBuilder remark(String text) {
+        remark = Optional.of(text);
+        return this;
+    }
+
+    public Optional<String> remark() {
+        return remark;
     }
 
     /** Records that the managers do this to a service by themselves, and why. */

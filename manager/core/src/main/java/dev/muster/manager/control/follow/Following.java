@@ -100,7 +100,8 @@ public final class Following {
         var deploy = CommitDeploys.request(read).toBuilder()
                 .setPlanId(
                         planId.isEmpty() ? "" : planId.substring(read.commit().length()))
-                .setShowsConsequences(request.getShowsConsequences());
+                .setShowsConsequences(request.getShowsConsequences())
+                .addAllAccepted(request.getAcceptedList());
         var deployed = deploys.deploy(
                 read,
                 deploy.build(),

@@ -90,7 +90,10 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
         on(ReleaseCalls.promoteService(), (control, q) -> control.services().promote(q));
         on(ControlCalls.stopService(), (control, q) -> control.services().stop(q));
-        on(ControlCalls.startService(), (control, q) -> control.services().start(q));
+        onBehalf(ControlCalls.startService(), (calls, q) -> {
+            ResponderUpdate.requireMayAccept(calls.caller, q.getAcceptedList());
+            return calls.control.services().start(q);
+        });
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
         on(ReleaseCalls.runJob(), (control, q) -> control.services().run(q));
         on(ReleaseCalls.rebalanceService(), (control, q) -> control.tasks().rebalance(q));

@@ -33,6 +33,7 @@ final class ResponderUpdate {
         if (caller.role().includes(UserRole.OPERATOR)) {
             return request;
         }
+        requireMayAccept(caller, request.getAcceptedList());
         var service = control.services()
                 .get(GetServiceRequest.newBuilder().setId(request.getId()).build())
                 .getService();
@@ -64,6 +65,13 @@ final class ResponderUpdate {
             throw ControlFailure.denied(Gate.needs("changing " + String.join(", ", others), least, caller));
         }
         return update.setSpec(deploys ? labelled(allowed) : allowed).build();
+    }
+
+    /** Only a role that may change mounts may put their data at risk. */
+    static void requireMayAccept(HttpCaller caller, List<String> accepted) {
+        if (!accepted.isEmpty() && !caller.role().includes(UserRole.OPERATOR)) {
+            throw ControlFailure.denied(Gate.needs("accepting a risk to data", UserRole.OPERATOR, caller));
+        }
     }
 
     private static void refuseIfReaching(Optional<String> reach, String what, HttpCaller caller) {

@@ -64,7 +64,7 @@ public record MigrationFinish(
         if (!request.getDryRun()) {
             // The swarm first: a repetition after a crash needs the groups.
             moved.forEach(group -> removeFromSwarm(new SwarmHosts(nodes, state, group.getHostsList()), group));
-            transactions.commit("FinishMigration", (now, changes) -> {
+            transactions.withoutRefusals().commit("FinishMigration", (now, changes) -> {
                 if (Migrations.hasReplacedDocker(now) && !Lookup.cluster(now).getFromSwarm()) {
                     changes.update(
                             Lookup.cluster(now).toBuilder().setFromSwarm(true).build());

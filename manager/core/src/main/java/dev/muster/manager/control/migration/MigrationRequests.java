@@ -52,17 +52,19 @@ public record MigrationRequests(Transactions transactions, NodeChannel nodes, Ra
         if (request.getDryRun()) {
             return Migrations.shown(groups, notes);
         }
-        return transactions.commit(
-                "ReturnMigration",
-                (now, changes) -> Migrations.shown(
-                        groups.stream()
-                                .flatMap(group -> Migrations.named(now, group.getId()).stream())
-                                .map(group -> sendBack(
-                                        new ReturnToSwarm(now, group).withRecreated(),
-                                        request,
-                                        new MigratedServices(now, changes, random)))
-                                .toList(),
-                        notes));
+        return transactions
+                .withoutRefusals()
+                .commit(
+                        "ReturnMigration",
+                        (now, changes) -> Migrations.shown(
+                                groups.stream()
+                                        .flatMap(group -> Migrations.named(now, group.getId()).stream())
+                                        .map(group -> sendBack(
+                                                new ReturnToSwarm(now, group).withRecreated(),
+                                                request,
+                                                new MigratedServices(now, changes, random)))
+                                        .toList(),
+                                notes));
     }
 
     private static Migration sendBack(Migration group, ReturnMigrationRequest request, MigratedServices services) {

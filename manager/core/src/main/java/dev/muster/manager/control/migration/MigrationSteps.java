@@ -315,7 +315,7 @@ public final class MigrationSteps {
 
     /** Does nothing if a user has sent the group elsewhere meanwhile. */
     private void change(Migration migration, BiConsumer<Migration, MigratedServices> change) {
-        transactions.commit("Migrate", (state, changes) -> {
+        transactions.withoutRefusals().commit("Migrate", (state, changes) -> {
             Migrations.named(state, migration.getId())
                     .filter(stored -> isSameStep(stored, migration))
                     .ifPresent(stored -> change.accept(stored, new MigratedServices(state, changes, random)));

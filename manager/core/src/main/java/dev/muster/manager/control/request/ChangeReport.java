@@ -8,15 +8,47 @@ import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Receives the consequences of one request's change, or of its dry run. One thread. */
+/**
+ * Receives the consequences of one request's change, or of its dry run. It refuses a change that puts data at risk, unless
+ * the request accepts that data by name. One thread.
+ */
 public final class ChangeReport {
+    /** How the caller gets past a refusal. */
+    private enum Way {
+        /** The request can name what it accepts. */
+        OPTION,
+        /** Only the service's spec can. */
+        LABEL,
+        /** Nothing is refused. */
+        FREE
+    }
+
     private final boolean shown;
+    private final List<String> accepted;
+    private final Way way;
     private List<Consequence> consequences = List.of();
 
     /** @param shown whether the caller has promised to show them to a person */
     public ChangeReport(boolean shown) {
+        this(shown, List.of(), Way.LABEL);
+    }
+
+    /** For a call whose request can accept names. Callers that show nothing, such as Docker's API, cannot. */
+    public ChangeReport(boolean shown, List<String> accepted) {
+        this(shown, accepted, shown ? Way.OPTION : Way.LABEL);
+    }
+
+    private ChangeReport(boolean shown, List<String> accepted, Way way) {
         this.shown = shown;
+        this.accepted = accepted;
+        this.way = way;
+    }
+
+    static ChangeReport withoutRefusals() {
+        return new ChangeReport(false, List.of(), Way.FREE);
     }
 
     public List<Consequence> consequences() {
@@ -29,9 +61,35 @@ public final class ChangeReport {
     }
 
     /** A decision that is made again replaces the earlier one. */
-    void decided(ClusterState state, ChangeSetBuilder changes) {
+    void decided(ClusterState state, ChangeSetBuilder changes, boolean dryRun) {
         consequences = Consequences.of(state, changes);
-        UnseenLosses.update(state, changes, shown ? List.of() : consequences, service -> cause(changes, service));
+        var refused = ConsequenceLists.refused(consequences, accepted);
+        if (!refused.isEmpty() && !dryRun && way != Way.FREE) {
+            throw ControlFailure.precondition(ConsequenceLists.refusal(
+                    refused,
+                    "Nothing was changed",
+                    way == Way.OPTION ? ConsequenceLists.byOptions(refused) : byLabel(refused)));
+        }
+        var used = ConsequenceLists.toAccept(consequences).stream()
+                .filter(accepted::contains)
+                .toList();
+        if (!used.isEmpty()) {
+            changes.remark("accepted the risk to " + String.join(", ", used));
+        }
+        var unseen = consequences.stream()
+                .filter(one -> !shown && !used.contains(one.getAccept()))
+                .toList();
+        UnseenLosses.update(state, changes, unseen, service -> cause(changes, service));
+    }
+
+    private static String byLabel(List<Consequence> refused) {
+        return refused.stream()
+                .collect(Collectors.groupingBy(Consequence::getService, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(of -> "give the service " + of.getKey() + " the label muster.accept="
+                        + String.join(",", ConsequenceLists.toAccept(of.getValue())))
+                .collect(Collectors.joining(", and "));
     }
 
     private static String cause(ChangeSetBuilder changes, String service) {

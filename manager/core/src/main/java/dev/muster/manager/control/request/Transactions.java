@@ -66,6 +66,11 @@ public final class Transactions {
         return new Transactions(writer, states, signatures, underWay, computing, () -> receiver);
     }
 
+    /** The same for the steps of a migration, which take services over as they have run in Docker. */
+    public Transactions withoutRefusals() {
+        return new Transactions(writer, states, signatures, underWay, computing, ChangeReport::withoutRefusals);
+    }
+
     public Signatures signatures() {
         return signatures;
     }
@@ -96,28 +101,28 @@ public final class Transactions {
 
     /** Commits a decision's change and returns the decision's result. */
     public <T> T commit(String origin, Writer.Decision<T> decision) {
-        return checked(decision, each -> writer.commit(origin, each));
+        return checked(decision, false, each -> writer.commit(origin, each));
     }
 
     /** The object that the decision wrote, with the version that it got. */
     public <T extends Message> T write(String origin, Class<T> type, Writer.Decision<T> decision) {
-        return checked(decision, each -> writer.write(origin, type, each));
+        return checked(decision, false, each -> writer.write(origin, type, each));
     }
 
     /** The same for a call that has {@linkplain #read read} already. It does not ask the other managers again. */
     public <T extends Message> T writeAfterRead(String origin, Class<T> type, Writer.Decision<T> decision) {
-        return checked(decision, each -> writer.write(origin, writer.current(), type, each));
+        return checked(decision, false, each -> writer.write(origin, writer.current(), type, each));
     }
 
-    /** Changes nothing, and refuses what a commit of the decision would refuse. */
+    /** Changes nothing, and refuses what a commit of the decision would refuse. What a commit would have to accept is only reported. */
     public <T> T dryRun(ClusterState state, Supplier<ChangeSetBuilder> scratch, Writer.Decision<T> decision) {
-        return checked(decision, each -> each.decide(state, scratch.get()));
+        return checked(decision, true, each -> each.decide(state, scratch.get()));
     }
 
-    private <T> T checked(Writer.Decision<T> decision, Function<Writer.Decision<T>, T> runner) {
+    private <T> T checked(Writer.Decision<T> decision, boolean dryRun, Function<Writer.Decision<T>, T> runner) {
         Writer.Decision<T> reported = (state, changes) -> computing.run(() -> {
             var result = decision.decide(state, changes);
-            report.get().decided(state, changes);
+            report.get().decided(state, changes, dryRun);
             return result;
         });
         return failing(() ->

@@ -62,13 +62,13 @@ public final class PreparedChange {
 
     PreparedChange(
             Transactions transactions,
-            boolean showsConsequences,
+            ChangeReport report,
             InstantSource clock,
             String origin,
             ClusterState read,
             List<String> requestWarnings,
             Writer.Decision<Service> decision) {
-        this.report = new ChangeReport(showsConsequences);
+        this.report = report;
         this.transactions = transactions.reportingTo(report);
         this.clock = clock;
         this.origin = origin;
@@ -95,7 +95,7 @@ public final class PreparedChange {
         });
     }
 
-    /** Changes nothing, and fails as the call would. */
+    /** Changes nothing, and fails as the call would, except for what the call would have to accept. */
     public Plan plan() {
         return transactions.dryRun(
                 transactions.read(),

@@ -91,7 +91,7 @@ public final class Services {
         var id = Ids.create(random);
         return new PreparedChange(
                 transactions,
-                request.getShowsConsequences(),
+                new ChangeReport(request.getShowsConsequences(), request.getAcceptedList()),
                 clock,
                 "CreateService",
                 before,
@@ -208,8 +208,8 @@ public final class Services {
         var pinned =
                 pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
         var warnings = PreparedChange.requestWarnings(read, authorized, pinned.warning());
-        boolean shown = request.getShowsConsequences();
-        return new PreparedChange(transactions, shown, clock, "UpdateService", read, warnings, (state, changes) -> {
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
+        return new PreparedChange(transactions, report, clock, "UpdateService", read, warnings, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
@@ -275,12 +275,18 @@ public final class Services {
     }
 
     public UpdateServiceResponse start(StartServiceRequest request) {
-        var written = transactions.write(
-                "StartService",
-                Service.class,
-                (state, changes) -> StoppedServices.start(
-                        state, Lookup.service(state, request.getId()), request.getForce(), changes));
-        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
+        var written = transactions
+                .reportingTo(report)
+                .write(
+                        "StartService",
+                        Service.class,
+                        (state, changes) -> StoppedServices.start(
+                                state, Lookup.service(state, request.getId()), request.getForce(), changes));
+        return UpdateServiceResponse.newBuilder()
+                .setService(stored(written))
+                .addAllConsequences(report.consequences())
+                .build();
     }
 
     private PreparedChange prepareRollback(UpdateServiceRequest request) {
@@ -291,7 +297,7 @@ public final class Services {
         pins.sharedNote(target).ifPresent(warnings::add);
         return new PreparedChange(
                 transactions,
-                request.getShowsConsequences(),
+                new ChangeReport(request.getShowsConsequences(), request.getAcceptedList()),
                 clock,
                 "RollbackService",
                 read,

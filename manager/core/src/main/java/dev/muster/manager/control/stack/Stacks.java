@@ -87,7 +87,7 @@ public final class Stacks {
                     .build();
         }
         var decided = images.decide(before, BuiltImages.pinned(before, labelled));
-        var report = new ChangeReport(request.getShowsConsequences());
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
         var reporting = transactions.reportingTo(report);
         var plan = request.getDryRun()
                 ? reporting.dryRun(
@@ -290,7 +290,7 @@ public final class Stacks {
                 : List.<String>of();
         Writer.Decision<RollBackStackResponse> decision = (state, changes) ->
                 StackRollback.to(state, request.getName(), request.getTo()).decide(changes, request, random);
-        var report = new ChangeReport(request.getShowsConsequences());
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
         var reporting = transactions.reportingTo(report);
         var response = request.getDryRun()
                 ? reporting.dryRun(before, this::scratch, decision)

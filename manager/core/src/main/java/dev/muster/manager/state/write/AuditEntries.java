@@ -29,6 +29,7 @@ import dev.muster.manager.state.object.StoredObjects;
 import dev.muster.manager.state.query.SlotNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Makes the audit entry for a requested change: names, ids and what has changed, never contents. Pure. */
@@ -44,7 +45,7 @@ final class AuditEntries {
     private AuditEntries() {}
 
     /** @param state the state that was read; it has the names of the deleted objects */
-    static AuditEntry of(Actor actor, ChangeSet changeSet, ClusterState state) {
+    static AuditEntry of(Actor actor, ChangeSet changeSet, Optional<String> remark, ClusterState state) {
         var entry = AuditEntry.newBuilder().setActor(actor).setAction(changeSet.getOrigin());
         var changes = changeSet.getChangesList().stream()
                 .filter(change ->
@@ -54,7 +55,7 @@ final class AuditEntries {
                 .filter(change -> changeSet.getChangesCount() == 1 || !changesOnlyLosses(change, state))
                 .limit(MAX_SUBJECTS)
                 .toList();
-        var details = new ArrayList<String>();
+        var details = new ArrayList<>(remark.stream().toList());
         long operations = changes.stream()
                 .filter(change -> StoredObjects.changed(change).kind() == Kind.KIND_OPERATION)
                 .count();

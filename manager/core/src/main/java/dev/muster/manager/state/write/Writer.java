@@ -147,7 +147,7 @@ public final class Writer {
         return actor.isEmpty() || changeSet.hasAudit()
                 ? changeSet
                 : changeSet.toBuilder()
-                        .setAudit(AuditEntries.of(actor.get(), changeSet, state))
+                        .setAudit(AuditEntries.of(actor.get(), changeSet, changes.remark(), state))
                         .build();
     }
 
