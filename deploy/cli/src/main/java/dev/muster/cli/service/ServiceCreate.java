@@ -4,6 +4,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.Progress;
@@ -20,6 +21,7 @@ final class ServiceCreate {
         var spec = new SpecFromFlags(invocation.arguments(), invocation.console()).build();
         CreateServiceRequest.Builder request = CreateServiceRequest.newBuilder()
                 .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setSpec(spec)
                 .setResolveImage(!invocation.is("no-resolve-image"));
         if (invocation.is("with-registry-auth")) {
@@ -28,6 +30,7 @@ final class ServiceCreate {
         }
         var response = invocation.call(ControlCalls.createService(), request.build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         String id = response.getService().getId();
         invocation.print(id);

@@ -1,5 +1,6 @@
 package dev.muster.cli.service;
 
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.flag.Flag;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.value.FileOption;
@@ -123,7 +124,7 @@ final class ServiceFlags {
     }
 
     private static Flags common(Flags flags, boolean create) {
-        flags.section("Service")
+        Acceptance.addTo(flags.section("Service"))
                 .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
                 .quiet("Do not show progress")
                 .count("replicas", "", "Number of tasks")

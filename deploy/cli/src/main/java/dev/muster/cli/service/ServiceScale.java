@@ -1,10 +1,13 @@
 package dev.muster.cli.service;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.label.AutoscaleSpec;
 import dev.muster.api.service.Replicas;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
@@ -22,7 +25,7 @@ final class ServiceScale {
     private ServiceScale() {}
 
     static Flags flags() {
-        return new Flags().bool("detach", 'd', "Return immediately: do not wait until the tasks run");
+        return Acceptance.addTo(new Flags()).bool("detach", 'd', "Return immediately: do not wait until the tasks run");
     }
 
     static void run(Invocation invocation) {
@@ -34,17 +37,22 @@ final class ServiceScale {
             }
         }
         List<String> problems = new ArrayList<>();
+        List<Consequence> consequences = new ArrayList<>();
         Map<String, String> scaled = new LinkedHashMap<>();
         for (String argument : invocation.operands()) {
             String name = argument.substring(0, argument.indexOf('='));
             String value = argument.substring(argument.indexOf('=') + 1);
             try {
-                Service service = ReadModifyWrite.make(() -> scale(invocation, name, value));
-                scaled.put(service.getId(), name);
+                var response = ReadModifyWrite.make(() -> scale(invocation, name, value));
+                consequences.addAll(response.getConsequencesList());
+                scaled.put(response.getService().getId(), name);
                 invocation.print(name + " scaled to " + value);
             } catch (CommandFailure | DaemonFailure failure) {
                 problems.add(name + ": " + failure.getMessage());
             }
+        }
+        if (problems.isEmpty()) {
+            Acceptance.noteUnused(invocation, consequences);
         }
         if (!invocation.is("detach")) {
             scaled.forEach((id, name) -> {
@@ -72,7 +80,7 @@ final class ServiceScale {
                 + "\nTo end autoscaling: muster service update --autoscale '' --replicas " + replicas + " " + name);
     }
 
-    private static Service scale(Invocation invocation, String name, String value) {
+    private static UpdateServiceResponse scale(Invocation invocation, String name, String value) {
         if (!value.matches("[0-9]{1,18}")) {
             throw new CommandFailure("invalid replicas value " + value + ": expected a whole number of 0 or more");
         }
@@ -91,7 +99,6 @@ final class ServiceScale {
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        ServiceUpdateCommand.send(invocation, request);
-        return service;
+        return ServiceUpdateCommand.send(invocation, request);
     }
 }

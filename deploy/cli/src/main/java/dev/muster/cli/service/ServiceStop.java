@@ -1,10 +1,13 @@
 package dev.muster.cli.service;
 
+import dev.muster.api.Consequence;
 import dev.muster.api.StartServiceRequest;
 import dev.muster.api.StopServiceRequest;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
@@ -41,15 +44,25 @@ final class ServiceStop {
                 "Start stopped services",
                 () -> ServiceScale.flags()
                         .bool("force", "Start it even if Docker may have its data, after a broken migration"),
-                invocation -> each(
-                        invocation,
-                        id -> invocation.call(
-                                ControlCalls.startService(),
-                                StartServiceRequest.newBuilder()
-                                        .setId(id)
-                                        .setForce(invocation.is("force"))
-                                        .build()),
-                        new Progress(invocation, false)::awaitStart));
+                ServiceStop::start);
+    }
+
+    private static void start(Invocation invocation) {
+        var request = StartServiceRequest.newBuilder()
+                .setForce(invocation.is("force"))
+                .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation));
+        List<Consequence> consequences = new ArrayList<>();
+        each(
+                invocation,
+                id -> {
+                    var response = invocation.call(
+                            ControlCalls.startService(), request.setId(id).build());
+                    ConsequenceLines.warn(invocation, response.getConsequencesList());
+                    consequences.addAll(response.getConsequencesList());
+                },
+                new Progress(invocation, false)::awaitStart);
+        Acceptance.noteUnused(invocation, consequences);
     }
 
     /** Changes all services before it waits for one, because they may depend on each other. */

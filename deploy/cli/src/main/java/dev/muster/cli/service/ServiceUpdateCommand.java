@@ -6,10 +6,12 @@ import dev.muster.api.PromoteServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.ReleaseCalls;
 import dev.muster.api.label.CanarySpec;
 import dev.muster.api.service.ReleaseText;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.ConsequenceLines;
@@ -25,7 +27,7 @@ import java.util.Set;
 /** {@code service update}, {@code service pause}, {@code service promote} and {@code service rollback}. */
 final class ServiceUpdateCommand {
 
-    private static final Set<String> ALLOWED_WITH_ROLLBACK = Set.of("rollback", "detach", "quiet");
+    private static final Set<String> ALLOWED_WITH_ROLLBACK = Set.of("rollback", "detach", "quiet", Acceptance.FLAG);
 
     private ServiceUpdateCommand() {}
 
@@ -104,7 +106,7 @@ final class ServiceUpdateCommand {
     }
 
     static Flags rollbackFlags() {
-        return waitFlags()
+        return Acceptance.addTo(waitFlags())
                 .count("to", "0", "Roll back to this revision (see `service history`); the replica count is kept")
                 .bool("current-content", "Use what the names of its secrets, configs and image mean today");
     }
@@ -134,14 +136,21 @@ final class ServiceUpdateCommand {
         }
     }
 
-    /** Sends the update, and returns the updated service. */
-    static Service send(Invocation invocation, UpdateServiceRequest request) {
+    static UpdateServiceResponse send(Invocation invocation, UpdateServiceRequest request) {
         var response = invocation.call(
                 ControlCalls.updateService(),
-                request.toBuilder().setShowsConsequences(true).build());
+                request.toBuilder()
+                        .setShowsConsequences(true)
+                        .addAllAccepted(Acceptance.names(invocation))
+                        .build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
-        return response.getService();
+        return response;
+    }
+
+    private static void finish(Invocation invocation, UpdateServiceResponse response) {
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
+        finish(invocation, response.getService());
     }
 
     private static void finish(Invocation invocation, Service service) {

@@ -153,6 +153,9 @@ final class StackChanges {
         object.put("Object", consequence.getObject());
         object.put("Loss", consequence.getLoss());
         object.put("Text", consequence.getText());
+        if (!consequence.getAccept().isEmpty()) {
+            object.put("Accept", consequence.getAccept());
+        }
         return object;
     }
 

@@ -47,7 +47,7 @@ final class StackDeploy {
         StackRequest written = StackRequest.read(invocation);
         StackRequest request = invocation.is("build") ? written.built(invocation) : written.unbuilt(invocation);
         if (invocation.is("dry-run")) {
-            boolean changes = StackDiff.print(invocation, request.dryRun(false).send(invocation));
+            boolean changes = StackDiff.print(invocation, request.dryRun(false));
             if (!changes && invocation.text("format").isEmpty()) {
                 invocation.print("Nothing would change");
             }

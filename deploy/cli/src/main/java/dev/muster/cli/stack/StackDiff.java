@@ -2,6 +2,7 @@ package dev.muster.cli.stack;
 
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.StackAction;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.ExitCodes;
@@ -19,7 +20,7 @@ final class StackDiff {
     static final ExitCodes EXIT_CODES = ExitCodes.of(ERROR)
             .with(0, "a deploy would change nothing")
             .with(CHANGES, "a deploy would change something")
-            .with(ERROR, "the files have errors, or the cluster rejects them or does not respond");
+            .with(ERROR, "the files have errors, a deploy would be refused, or the cluster does not respond");
 
     private StackDiff() {}
 
@@ -31,11 +32,12 @@ final class StackDiff {
 
     static int run(Invocation invocation) {
         var request = StackRequest.read(invocation).dryRun(invocation.is("show-values"));
-        return print(invocation, request.send(invocation)) ? CHANGES : 0;
+        return print(invocation, request) ? CHANGES : 0;
     }
 
-    /** Prints the changes; returns whether there are any. */
-    static boolean print(Invocation invocation, ApplyStackResponse response) {
+    /** Prints the changes; returns whether there are any. Fails if a deploy would be refused. */
+    static boolean print(Invocation invocation, StackRequest dryRun) {
+        ApplyStackResponse response = dryRun.send(invocation);
         String format = invocation.text("format");
         if (!format.isEmpty() && !format.equals("json")) {
             throw new CommandFailure("--format can only be json");
@@ -51,6 +53,7 @@ final class StackDiff {
                     invocation.print(Json.compact(StackChanges.json(change, response.getConsequencesList()))));
         }
         response.getWarningsList().forEach(invocation::warn);
+        Acceptance.requireAll(response.getConsequencesList(), dryRun.accepted());
         return !changes.isEmpty();
     }
 }

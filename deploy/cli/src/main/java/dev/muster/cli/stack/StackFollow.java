@@ -4,6 +4,7 @@ import dev.muster.api.FollowStackRequest;
 import dev.muster.api.GitSource;
 import dev.muster.api.UnfollowStackRequest;
 import dev.muster.api.call.FollowCalls;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
@@ -17,7 +18,7 @@ final class StackFollow {
     private StackFollow() {}
 
     static Flags flags() {
-        return new Flags()
+        return Acceptance.addTo(new Flags())
                 .text("git", "url", "", "Address of the repository: https://HOST/PATH or USER@HOST:PATH")
                 .text("branch", "Branch or tag to follow, instead of the repository's default")
                 .list("compose-file", 'c', "strings", "Stack file, as a path in the repository", _ -> {})
@@ -32,9 +33,11 @@ final class StackFollow {
         var request = FollowStackRequest.newBuilder()
                 .setName(stack)
                 .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setSource(source(invocation));
         var response = invocation.call(FollowCalls.follow(), request.build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         invocation.print("Stack " + stack + " follows " + invocation.text("git") + ": deploying commit "
                 + FollowCalls.shortCommit(response.getCommit()));

@@ -9,6 +9,7 @@ import dev.muster.api.call.ReleaseCalls;
 import dev.muster.api.service.ReleaseText;
 import dev.muster.api.text.LetterCase;
 import dev.muster.api.text.ShownText;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -66,7 +67,7 @@ final class StackHistory {
     }
 
     static Flags rollbackFlags() {
-        return new Flags()
+        return Acceptance.addTo(new Flags())
                 .text("to", "The number of a deploy in `stack history` (default: the previous successful deploy)")
                 .bool("current-content", "Use what the names of images and external secrets and configs mean today")
                 .bool("dry-run", "Show the plan, and change nothing")
@@ -80,6 +81,7 @@ final class StackHistory {
         var request = RollBackStackRequest.newBuilder()
                 .setName(stack)
                 .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setCurrentContent(invocation.is("current-content"));
         if (invocation.has("to")) {
             if (!invocation.text("to").matches("[1-9][0-9]{0,17}")) {
@@ -99,7 +101,9 @@ final class StackHistory {
                         : StackChanges.text(shown.getPlan().getConsequencesList(), changes))
                 .forEach(invocation::print);
         shown.getPlan().getWarningsList().forEach(invocation::warn);
+        Acceptance.noteUnused(invocation, shown.getPlan().getConsequencesList());
         if (invocation.is("dry-run")) {
+            Acceptance.requireAll(shown.getPlan().getConsequencesList(), request.getAcceptedList());
             return;
         }
         request.setTo(shown.getTo()).setPlanId(shown.getPlan().getPlanId());

@@ -16,6 +16,7 @@ import dev.muster.api.call.ControlCalls;
 import dev.muster.api.image.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.build.StackBuild;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
@@ -45,7 +46,7 @@ import java.util.stream.Collectors;
 record StackRequest(ApplyStackRequest request, Places places, Builds builds, HiddenValues hidden) {
 
     static Flags flags() {
-        return StackSources.flags()
+        return Acceptance.addTo(StackSources.flags())
                 .bool("prune", "Remove the stack's objects that are no longer in the files, except volumes")
                 .text(
                         "resolve-image",
@@ -68,6 +69,7 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
                 .setStack(parsed.specs())
                 .setPrune(invocation.is("prune"))
                 .setResolveImage(resolve)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .addAllFiles(StackTexts.kept(files.sources()));
         if (StackTexts.fits(reading.inputs())) {
@@ -131,9 +133,15 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
                         .getServicesList();
         ApplyStackResponse response =
                 apply(invocation, request.toBuilder().setShowsConsequences(true).build());
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
         return ConsequenceLists.hiding(hidden, response).toBuilder()
                 .addAllWarnings(leftovers(before, response))
                 .build();
+    }
+
+    /** The accepted names, as the answer of {@link #send} has them. */
+    List<String> accepted() {
+        return request.getAcceptedList().stream().map(hidden).toList();
     }
 
     private ApplyStackResponse apply(Invocation invocation, ApplyStackRequest sent) {
