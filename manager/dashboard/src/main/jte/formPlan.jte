@@ -23,7 +23,7 @@
 </ul>
 <div>
   <h3>What happens when you save</h3>
-  @template.consequences(effects = plan.effects())
+  @template.consequences(effects = plan.effects(), form = "form-save")
 </div>
 @if(!plan.file().lines().isEmpty())
   <div data-part="file">

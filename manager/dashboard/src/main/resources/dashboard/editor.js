@@ -221,6 +221,8 @@ async function showChanges() {
     showError(`${files()[empty].dataset.name} is empty. Type or paste its text, or choose a file.`);
     return focusFile(empty);
   }
+  // The new plan has new boxes.
+  editor()?.querySelectorAll('[data-accept]').forEach(box => box.setAttribute('disabled', ''));
   if (!button || !editor()?.reportValidity()) return;
   // Registries are asked, which may take seconds.
   button.textContent = 'Checking…';
@@ -300,7 +302,7 @@ document.addEventListener('formdata', event => {
 
 document.addEventListener('input', event => {
   const input = /** @type {HTMLInputElement} */ (event.target);
-  if (!input.closest('#deploy') || input.type === 'hidden') return;
+  if (!input.closest('#deploy') || input.matches('[type=hidden], [data-accept]')) return;
   if (input.type === 'file') {
     const file = input.files?.[0];
     if (input.dataset.upload) upload(input.dataset.upload, file);

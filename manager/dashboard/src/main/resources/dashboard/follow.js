@@ -44,8 +44,9 @@ document.addEventListener('submit', event => {
 
 for (const type of ['input', 'answered']) {
   document.addEventListener(type, event => {
-    const form = /** @type {Element} */ (event.target).closest('[data-follow]');
-    if (form) showPlan(form, '');
+    const target = /** @type {Element} */ (event.target);
+    const form = target.closest('[data-follow]');
+    if (form && !target.matches('[data-accept]')) showPlan(form, '');
   });
 }
 

@@ -79,10 +79,11 @@ document.addEventListener('input', event => {
   confirmZero(form);
   updateCommand(form);
 });
-// A password does not stay in the page after its dialog is closed.
+// Neither a password nor an accepted risk stays in the page after its dialog is closed.
 document.addEventListener('close', event => {
   for (const field of /** @type {Element} */ (event.target).querySelectorAll('input')) {
     if (field.type === 'password') field.value = '';
+    if ('accept' in field.dataset) field.checked = false;
   }
 }, true);
 document.addEventListener('shown', () => document.querySelectorAll('form').forEach(updateCommand));

@@ -173,7 +173,9 @@ record Deployment(Calls calls) {
                     409, "Nothing was deployed: a stored file or variable has changed since the" + " preview.");
         }
         try {
-            apply(request(form, edited, parsed).setPlanId(previewed.substring(fingerprint.length())));
+            var request = request(form, edited, parsed);
+            var accepted = form.accepted(() -> apply(request.clone().setDryRun(true)), edited.hiddenInMessages());
+            apply(request.addAllAccepted(accepted).setPlanId(previewed.substring(fingerprint.length())));
         } catch (ControlFailure refusal) {
             throw new ControlFailure(refusal.code(), edited.hiddenInMessages().apply(refusal.text()));
         }

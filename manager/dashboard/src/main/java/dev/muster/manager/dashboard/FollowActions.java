@@ -78,8 +78,15 @@ record FollowActions(Calls calls) {
         }
         FollowedStack stored = storedOrNone(form);
         var request = request(form, stored);
-        var done =
-                hiding(hidden(request, stored), () -> calls.follow(request, previewed.substring(fingerprint.length())));
+        var hidden = hidden(request, stored);
+        var done = hiding(
+                hidden,
+                () -> calls.follow(
+                        request.toBuilder()
+                                .addAllAccepted(form.accepted(
+                                        () -> calls.preview(request).plan(), hidden))
+                                .build(),
+                        previewed.substring(fingerprint.length())));
         return new Done(request.getName() + " follows its repository, from commit "
                         + FollowCalls.shortCommit(done.getCommit()) + ".")
                 .thenGoTo("/stacks/" + request.getName());

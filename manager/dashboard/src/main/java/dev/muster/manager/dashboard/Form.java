@@ -3,22 +3,36 @@ package dev.muster.manager.dashboard;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.ConsequenceLists;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** The data that a page sends when a button is pressed: named texts, as JSON. */
-record Form(Map<String, String> fields) {
+/**
+ * The data that a page sends when a button is pressed: named texts, as JSON.
+ *
+ * @param accepted the names whose boxes in a plan are ticked. They are not among the fields, so ticking one outdates no plan.
+ */
+record Form(Map<String, String> fields, List<String> accepted) {
+    private static final String ACCEPT = "accept.";
     private static final JsonMapper JSON = new JsonMapper();
     private static final TypeReference<Map<String, String>> FIELDS = new TypeReference<>() {};
     private static final int MAX_BYTES = 64 * 1024;
+
+    Form(Map<String, String> fields) {
+        this(fields, List.of());
+    }
 
     /** The failure for an action that was refused because the object has changed since it was shown. */
     static HttpFailure changed() {
@@ -34,7 +48,12 @@ record Form(Map<String, String> fields) {
     static Form of(Exchange exchange, int largestBytes) throws IOException {
         byte[] body = exchange.bodyBytes(largestBytes);
         try {
-            return new Form(Optional.ofNullable(JSON.readValue(body, FIELDS)).orElse(Map.of()));
+            var sent = Optional.ofNullable(JSON.readValue(body, FIELDS)).orElse(Map.of());
+            var accepted = sent.keySet().stream()
+                    .filter(name -> name.startsWith(ACCEPT) && sent.get(name) != null)
+                    .map(name -> name.substring(ACCEPT.length()))
+                    .toList();
+            return new Form(sent, accepted).without(name -> name.startsWith(ACCEPT));
         } catch (JsonProcessingException e) {
             throw new HttpFailure(400, "the form is not an object of strings: " + e.getOriginalMessage());
         }
@@ -115,7 +134,17 @@ record Form(Map<String, String> fields) {
     Form without(Predicate<String> names) {
         Map<String, String> others = new TreeMap<>(fields);
         others.keySet().removeIf(names);
-        return new Form(others);
+        return new Form(others, accepted);
+    }
+
+    /** The accepted names, for a plan that has shown them with the values of variables hidden. */
+    List<String> accepted(Supplier<ApplyStackResponse> plan, UnaryOperator<String> hidden) {
+        if (accepted.isEmpty()) {
+            return accepted;
+        }
+        return ConsequenceLists.toAccept(plan.get().getConsequencesList()).stream()
+                .filter(name -> accepted.contains(hidden.apply(name)))
+                .toList();
     }
 
     /** A hash that changes whenever any field changes. */

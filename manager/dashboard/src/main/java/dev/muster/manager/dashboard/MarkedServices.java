@@ -80,6 +80,7 @@ record MarkedServices(Calls calls) {
             var request = UpdateServiceRequest.newBuilder()
                     .setId(marked.id())
                     .setVersion(marked.version())
+                    .addAllAccepted(form.accepted())
                     .setSpec(ServiceActions.restarted(service));
             calls.call(ControlCalls.updateService(), request.build());
         });
@@ -96,7 +97,7 @@ record MarkedServices(Calls calls) {
         return each(
                 form,
                 " being started.",
-                (marked, service) -> new ServiceActions(calls).start(marked.unchanged(service)));
+                (marked, service) -> new ServiceActions(calls).start(form, marked.unchanged(service)));
     }
 
     private Done remove(Form form) {

@@ -87,7 +87,7 @@ record RecipeActions(Calls calls, Views.View cluster, SecureRandom random) {
         Form editor = editorForm(form, key -> passwords.getOrDefault(key, ""));
         var fields = new HashMap<>(editor.fields());
         fields.put(PREVIEWED, editor.fingerprint() + form.text(PREVIEWED).substring(planned.length()));
-        String message = new Deployment(calls).deploy(new Form(fields));
+        String message = new Deployment(calls).deploy(new Form(fields, form.accepted()));
         return passwords.isEmpty()
                 ? new Done(message + " " + recipe.access()).thenGoTo("/stacks/" + stack(form))
                 : Html.of(out -> JterecipePasswordsGenerated.render(out, null, stack(form), recipe, passwords));

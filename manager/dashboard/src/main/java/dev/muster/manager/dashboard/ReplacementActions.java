@@ -79,6 +79,7 @@ record ReplacementActions(Calls calls) {
         return UpdateServiceRequest.newBuilder()
                 .setId(form.text("id"))
                 .setVersion(form.number("version"))
+                .addAllAccepted(form.accepted())
                 .setShowsConsequences(form.has(ServiceFormActions.PLANNED));
     }
 

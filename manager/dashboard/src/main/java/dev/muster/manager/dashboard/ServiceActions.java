@@ -76,7 +76,9 @@ record ServiceActions(Calls calls) {
 
     private UpdateServiceResponse update(Form form, ServiceSpec spec) {
         var request = UpdateServiceRequest.newBuilder().setId(form.text("id")).setVersion(form.number("version"));
-        return calls.call(ControlCalls.updateService(), request.setSpec(spec).build());
+        return calls.call(
+                ControlCalls.updateService(),
+                request.setSpec(spec).addAllAccepted(form.accepted()).build());
     }
 
     /** The spec that replaces the service's tasks and changes nothing else. */
@@ -95,7 +97,7 @@ record ServiceActions(Calls calls) {
 
     /** The list for a dialog that is already open. */
     static Html list(List<Consequence> consequences) {
-        return Html.of(out -> JteconsequencesGenerated.render(out, null, Effect.withTasks(consequences)));
+        return Html.of(out -> JteconsequencesGenerated.render(out, null, Effect.withTasks(consequences), null));
     }
 
     private Html planScale(Form form) {
@@ -108,7 +110,7 @@ record ServiceActions(Calls calls) {
         var effects =
                 new ArrayList<>(Effect.withTasks(calls.preview(request.build()).consequences()));
         effects.addAll(file(service, request.getSpec()).effects());
-        return Html.of(out -> JteconsequencesGenerated.render(out, null, effects));
+        return Html.of(out -> JteconsequencesGenerated.render(out, null, effects, null));
     }
 
     private StackFileChange file(Service before, ServiceSpec after) {
@@ -170,11 +172,11 @@ record ServiceActions(Calls calls) {
     private Done start(Form form) {
         Service service = service(form);
         form.requireUnchanged(service.getSpecChangedAfter());
-        return new Done(Names.of(start(service)) + " is being started.");
+        return new Done(Names.of(start(form, service)) + " is being started.");
     }
 
-    Service start(Service service) {
-        var request = StartServiceRequest.newBuilder().setId(service.getId());
+    Service start(Form form, Service service) {
+        var request = StartServiceRequest.newBuilder().setId(service.getId()).addAllAccepted(form.accepted());
         return calls.call(ControlCalls.startService(), request.build()).getService();
     }
 

@@ -53,13 +53,13 @@ record ServiceFormActions(Calls calls) {
 
     private Html planNew(Form form) {
         var read = new ServiceForm(Optional.empty(), id -> id).read(typed(form));
-        return plan(form, read, id -> id, "/do/create-service", _ -> calls.preview(creation(read.spec())));
+        return plan(form, read, id -> id, "/do/create-service", _ -> calls.preview(creation(form, read.spec())));
     }
 
     private Done create(Form form) {
         ServiceSpec spec = valid(new ServiceForm(Optional.empty(), id -> id).read(typed(form)))
                 .spec();
-        calls.prepare(creation(spec)).apply(plan -> isSeen(form, plan));
+        calls.prepare(creation(form, spec)).apply(plan -> isSeen(form, plan));
         return new Done(Names.of(spec) + " is created.");
     }
 
@@ -140,9 +140,10 @@ record ServiceFormActions(Calls calls) {
         return read;
     }
 
-    private static CreateServiceRequest creation(ServiceSpec spec) {
+    private static CreateServiceRequest creation(Form form, ServiceSpec spec) {
         return CreateServiceRequest.newBuilder()
                 .setShowsConsequences(true)
+                .addAllAccepted(form.accepted())
                 .setSpec(spec)
                 .setResolveImage(true)
                 .build();
@@ -155,6 +156,7 @@ record ServiceFormActions(Calls calls) {
                 .setId(before.getId())
                 .setVersion(form.number("version"))
                 .setShowsConsequences(true)
+                .addAllAccepted(form.accepted())
                 .setSpec(file.spec(read.before(), read.spec()))
                 .setResolveImage(read.looksUp()
                         || !read.spec().getTask().getContainer().getImage().equals(image))

@@ -61,7 +61,8 @@ record StackActions(Calls calls) {
         return RollBackStackRequest.newBuilder()
                 .setName(form.text("stack"))
                 .setTo(form.number("to"))
-                .setShowsConsequences(true);
+                .setShowsConsequences(true)
+                .addAllAccepted(form.accepted());
     }
 
     private Html planRollback(Form form) {

@@ -145,7 +145,8 @@ record VolumeFormActions(Calls calls) {
             requests.add(UpdateServiceRequest.newBuilder()
                     .setId(service.getId())
                     .setVersion(version)
-                    .setShowsConsequences(true));
+                    .setShowsConsequences(true)
+                    .addAllAccepted(form.accepted()));
             uses.add(use);
         }
         var typed = form.without(

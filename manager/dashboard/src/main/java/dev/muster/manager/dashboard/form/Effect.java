@@ -17,8 +17,21 @@ import java.util.List;
  * Something that a change brings about, as a sentence.
  *
  * @param warns whether clients are affected, or a protection ends
+ * @param accept the name that the user has to accept for the change to be made; empty if there is none
  */
-public record Effect(String text, boolean warns) {
+public record Effect(String text, boolean warns, String accept) {
+    public Effect(String text, boolean warns) {
+        this(text, warns, "");
+    }
+
+    /** One box is enough for each name. */
+    public static List<String> toAccept(List<Effect> effects) {
+        return effects.stream()
+                .map(Effect::accept)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
 
     /** The managers' list in its order, without the tasks: each plan says more about those. */
     public static List<Effect> of(List<Consequence> consequences) {
@@ -36,13 +49,14 @@ public record Effect(String text, boolean warns) {
 
     /** The others begin with a name, which keeps its case. */
     private static Effect of(Consequence consequence) {
-        String text = ShownText.line(consequence.getText());
+        String text = ShownText.line(ConsequenceLists.withAdvice(consequence));
         return new Effect(
                 switch (consequence.getType()) {
                     case PORT_CLOSES, PORT_CHANGES, SERVICE_REMOVED -> Words.sentence(text);
                     default -> text + ".";
                 },
-                consequence.getLoss());
+                consequence.getLoss(),
+                consequence.getAccept());
     }
 
     /** What the form's routes and hooks mean for the start and the end of tasks. */

@@ -86,6 +86,7 @@ public record PageText(String text, List<Link> links) {
             new Rule("[Ss]ecrets? not found", "$0", "Create a secret", "/secrets"),
             new Rule("[Cc]onfigs? not found", "$0", "Create a config", "/configs"),
             new Rule("tasks wait until one does|until a second node", "$0", "See the nodes", "/nodes"),
+            new Rule("anyway, add --accept .*", "anyway, accept the risk by ticking its box in the plan", "", ""),
             new Rule(" with `muster registry (?:logout|untrust)`", "", "", ""),
             new Rule("Run `muster stack follow` again", "Follow the repository again", "", ""),
             new Rule("(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)Z", "$1 $2" + Age.UTC, "", ""),
