@@ -189,7 +189,7 @@ main() {
     create_secrets
     label_nodes
     step "muster stack deploy -c docker-stack.yml $stack"
-    DOCKER_CONFIG=$dir/client muster stack deploy --with-registry-auth -c "$stack_file" "$stack" >&2
+    DOCKER_CONFIG=$dir/client muster stack deploy --detach --with-registry-auth -c "$stack_file" "$stack" >&2
     await_convergence
     step "converged"
     show_result

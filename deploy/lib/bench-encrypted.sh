@@ -20,7 +20,7 @@ bench_encrypted() {
     on 1 sh -ec 'key=$(muster stack key encrypted); for file in "$0"/*.txt; do sops encrypt --age "$key" -i "$file"; done' "$dir/encrypted"
     for _ in $(seq "$rounds"); do
         for kind in plain encrypted; do
-            took change stack deploy -c "$dir/$kind/stack.yml" "$kind" >>"$dir/$kind.times"
+            took change stack deploy -d -c "$dir/$kind/stack.yml" "$kind" >>"$dir/$kind.times"
             change stack rm "$kind"
         done
     done

@@ -118,7 +118,7 @@ start_service() {
 # The service of start_service, from a stack file.
 deploy_stack() {
     service=demo_site
-    vm "printf swordfish >word && muster stack deploy --compose-file - demo" >"$work/answer" 2>&1 <<END ||
+    vm "printf swordfish >word && muster stack deploy --detach --compose-file - demo" >"$work/answer" 2>&1 <<END ||
 services:
   site:
     image: $image

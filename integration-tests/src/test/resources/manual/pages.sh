@@ -25,7 +25,7 @@ interactively() {
 
 # Deploys a stack file as the stack shop. The caller waits for new services, but cannot see when an update has ended.
 deploy() {
-    muster stack deploy -c "$1" shop | tee deployed
+    muster stack deploy -d -c "$1" shop | tee deployed
     if grep -q '^Updating service' deployed; then muster stack deploy --timeout 2m -c "$1" shop; fi
 }
 

@@ -176,7 +176,7 @@ class ContainersIT {
         type(1, """
             docker service create -d --name on-bridge --network bridge --init busybox sleep 1h &&
             muster service create -d --name on-none --network none --init busybox sleep 1h &&
-            muster stack deploy -c - on <<END
+            muster stack deploy -d -c - on <<END
             services:
               host: &own {image: busybox, command: sleep 1h, init: true, networks: [outside], deploy: {mode: global}}
               twin: {<<: *own, deploy: {replicas: 0}}

@@ -20,7 +20,7 @@ final class GuideStack {
 
     /** Types the guide's line; what it needs must be there. */
     Run deploy() {
-        return guide.type("cd " + FOLDER + " && muster stack deploy -c docker-stack.yml --with-registry-auth myapp");
+        return guide.type("cd " + FOLDER + " && muster stack deploy -d -c docker-stack.yml --with-registry-auth myapp");
     }
 
     /** What the stack file calls external. */

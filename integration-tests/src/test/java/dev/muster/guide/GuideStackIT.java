@@ -232,7 +232,7 @@ class GuideStackIT {
             configs:
               greeting: {file: ./typo.yml}
             """);
-        guide.type("muster stack deploy -c " + file + " owned").ok();
+        guide.type("muster stack deploy -d -c " + file + " owned").ok();
         TaskView reader = guide.converged("owned_reader", 1).getFirst();
         assertThat(reader.in("stat", "-c", "%n %a %u %g", "/run/secrets/password", "/etc/greeting")
                         .lines())

@@ -105,7 +105,8 @@ class MigrationFaultsIT {
         }
 
         var tasks = muster.tasks();
-        cluster.type(1, "muster " + GUIDE + " && " + store.deployment()).ok();
+        cluster.type(1, "muster " + GUIDE + " --detach && " + store.deployment())
+                .ok();
         requireGuideAnswers();
         assertThat(muster.tasks())
                 .as("the tasks after a deploy of the unchanged files")

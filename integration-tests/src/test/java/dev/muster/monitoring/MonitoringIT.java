@@ -80,7 +80,7 @@ class MonitoringIT {
                 image: busybox
                 command: ["false"]
             """);
-        cluster.type(1, "muster stack deploy -c " + file + " shop").ok();
+        cluster.type(1, "muster stack deploy -d -c " + file + " shop").ok();
     }
 
     @AfterAll

@@ -63,9 +63,9 @@ class MissedFenceIT {
     void theAddressLeadsToTasksWithoutADaemon() {
         type("for n in 1 3; do docker node update --availability pause node-$n; done")
                 .ok();
-        type("muster stack deploy -c - shop <<'END'\n" + STACK.formatted(8080) + "END")
+        type("muster stack deploy -d -c - shop <<'END'\n" + STACK.formatted(8080) + "END")
                 .ok();
-        type("muster stack deploy -c - blog <<'END'\n" + STACK.formatted(8081) + "END")
+        type("muster stack deploy -d -c - blog <<'END'\n" + STACK.formatted(8081) + "END")
                 .ok();
         type("docker node update --availability active node-1").ok();
         await("muster volume status --format '{{.Standby}}' | grep -c node-1", "2");

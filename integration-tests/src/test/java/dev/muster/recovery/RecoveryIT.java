@@ -107,7 +107,7 @@ class RecoveryIT {
                                 + " >large.yml")
                 .ok();
         for (String stack : List.of("large-1", "large-2", "large-3")) {
-            type(2, "muster stack deploy -c " + cluster.dir() + "/large.yml " + stack)
+            type(2, "muster stack deploy -d -c " + cluster.dir() + "/large.yml " + stack)
                     .ok();
         }
         // The other two are a majority. The read waits until the survivor has caught up.

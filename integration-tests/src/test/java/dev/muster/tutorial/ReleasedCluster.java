@@ -98,7 +98,7 @@ final class ReleasedCluster {
         cluster.type(1, "muster node update --label-add data=yes node-3").ok();
 
         Files.writeString(cluster.file(1, "/root/shop.yml"), STACK);
-        cluster.type(1, "mkdir writer && touch writer/rows && muster stack deploy -c shop.yml shop")
+        cluster.type(1, "mkdir writer && touch writer/rows && muster stack deploy -d -c shop.yml shop")
                 .ok();
 
         Eventually.within(SOON, () -> assertThat(rows()).isNotEmpty());

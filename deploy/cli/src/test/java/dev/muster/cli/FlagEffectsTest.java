@@ -59,6 +59,7 @@ class FlagEffectsTest {
             "stack deploy --build",
             "stack deploy --builder",
             "stack deploy --push",
+            "stack deploy --timeout",
             "stack diff --accept",
             "container create --cidfile",
             "container run --cidfile",

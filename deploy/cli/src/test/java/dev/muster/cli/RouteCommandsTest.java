@@ -109,7 +109,7 @@ class RouteCommandsTest {
     @Test
     void deployAsksOnlyAboutServicesWithRoutes() {
         var file = "services: {db: {image: a}, web: {image: a, deploy: {labels: {muster.route: a.test}}}}";
-        assertThat(daemon.run("stack deploy -c - s", file).err()).endsWith(ADDRESSES);
+        assertThat(daemon.run("stack deploy -d -c - s", file).err()).endsWith(ADDRESSES);
         assertThat(daemon.sent(RouteCalls.listRoutes()).getServicesList()).containsExactly("s_web");
     }
 

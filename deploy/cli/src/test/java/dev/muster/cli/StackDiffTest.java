@@ -137,7 +137,7 @@ class StackDiffTest {
         daemon.on(ControlCalls.getService(), "service { id: \"w\" " + service + " }");
         daemon.on(ControlCalls.listNodes(), "");
         daemon.on(ControlCalls.listTasks(), tasks);
-        return daemon.run("stack deploy -q " + flags + " -c - s", FILE);
+        return daemon.run(("stack deploy -q " + flags).strip() + " -c - s", FILE);
     }
 
     @Test
@@ -148,9 +148,7 @@ class StackDiffTest {
                 message("messages { line: \"no config\" }", ServiceLogsResponse.class));
         daemon.on(ControlCalls.getTask(), "task { status { err: \"exit 3\" } }");
         Run run = deploys(
-                "--detach=false",
-                "update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }",
-                "");
+                "", "update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }", "");
         assertThat(run.status()).isOne();
         assertThat(run.err())
                 .isEqualTo("s_web: service update paused: m\nIts error: exit 3\nIts last output:\n  no config\n");
@@ -166,7 +164,7 @@ class StackDiffTest {
                 ControlCalls.serviceLogs(), "{}", message("messages { line: 'no table' }", ServiceLogsResponse.class));
         daemon.on(ControlCalls.getTask(), "task { purpose: PRE_START }");
         Run run = deploys(
-                "--detach=false",
+                "",
                 "spec { annotations { name: 's_web' } } update_status { state: " + update + " } pre_start { state: "
                         + hook + " task_id: 't' err: 'why' }",
                 "");
@@ -198,8 +196,7 @@ class StackDiffTest {
                 _ -> asked.incrementAndGet() <= 2
                         ? FakeDaemon.refusal(503, "unavailable", "no leader")
                         : FakeDaemon.ok("application/proto", new byte[0]));
-        assertThat(daemon.run("stack deploy -q --detach=false -c - s", FILE).status())
-                .isZero();
+        assertThat(daemon.run("stack deploy -q -c - s", FILE).status()).isZero();
         assertThat(asked.get()).isGreaterThan(2);
     }
 }

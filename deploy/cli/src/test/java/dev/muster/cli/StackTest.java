@@ -74,16 +74,13 @@ class StackTest {
         Files.writeString(directory.resolve("c.txt"), "content");
         String auth = Base64.getEncoder().encodeToString("me:secret".getBytes(StandardCharsets.UTF_8));
         Files.writeString(directory.resolve("config.json"), "{\"auths\":{\"r.com\":{\"auth\":\"" + auth + "\"}}}");
-        Run run = run("stack deploy --prune --with-registry-auth --resolve-image changed -c stack.yml s");
+        Run run = run("stack deploy -d --prune --with-registry-auth --resolve-image changed -c stack.yml s");
         assertThat(run).isEqualTo(new Run(0, """
             Removing service s_old
             Creating network s_default
             Updating service s_web (id: w)
             Unchanged service s_api (id: a)
-            """, """
-                image r.com/web:2 could not be accessed
-                The tasks start in the background. `muster stack ps s` shows their state; --detach=false waits until they run
-                """));
+            """, "image r.com/web:2 could not be accessed\n"));
         ApplyStackRequest request = daemon.sent(ControlCalls.applyStack());
         assertThat(request.getPrune()).isTrue();
         assertThat(request.getResolveImage()).isEqualTo(ApplyStackRequest.ResolveImage.CHANGED);
@@ -101,23 +98,24 @@ class StackTest {
         aManager();
         String file = "services: {web: {image: 'nginx:$TAG', env_file: web.env}}";
         Files.writeString(directory.resolve("web.env"), "A=1");
-        run("stack deploy -c - s", file);
+        run("stack deploy -d -c - s", file);
         assertThat(daemon.sent(ControlCalls.applyStack()).getInputs().getVariablesMap())
                 .isEqualTo(Map.of("TAG", "2"));
 
         Files.writeString(directory.resolve("web.env"), "# a comment\n".repeat(30_000));
-        assertThat(run("stack deploy -c - s", file).err()).contains("larger than 256 kB, so the cluster does not keep");
+        assertThat(run("stack deploy -d -c - s", file).err())
+                .contains("larger than 256 kB, so the cluster does not keep");
     }
 
     @Test
-    void deployReadsStandardInputAndWaitsIfTold() {
+    void deployReadsStandardInputAndWaits() {
         aManager();
         daemon.on(
                 ControlCalls.getService(),
                 "service { id: \"w\" spec { replicated { replicas: 0 } update { monitor { nanos: 1 } } } }");
         daemon.on(ControlCalls.listNodes(), "");
         daemon.on(ControlCalls.listTasks(), "");
-        Run run = run("stack up --detach=false -c - s", "services: {web: {image: nginx, restart: always}}");
+        Run run = run("stack up -c - s", "services: {web: {image: nginx, restart: always}}");
         assertThat(run.status()).isZero();
         assertThat(run.out()).endsWith("""
             s_api: 0 out of 0 tasks, unchanged

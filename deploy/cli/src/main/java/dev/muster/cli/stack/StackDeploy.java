@@ -22,7 +22,7 @@ import java.util.Optional;
 final class StackDeploy {
 
     static final ExitCodes EXIT_CODES = ExitCodes.of(1)
-            .with(0, "the stack is deployed, and with --detach=false all its services run or wait for promotion")
+            .with(0, "the stack is deployed, and unless --detach is given, all its services run or wait for promotion")
             .with(1, "the stack was rejected and nothing was changed, or a service cannot run")
             .with(StackProgress.TIMEOUT, "the --timeout has expired; the deploy continues")
             .with(
@@ -34,8 +34,8 @@ final class StackDeploy {
     static Flags flags() {
         return StackRequest.flags()
                 .addAll(StackBuild.flags())
-                .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
-                .duration("timeout", "", "Maximum time to wait for the tasks, such as 5m (implies --detach=false)")
+                .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
+                .duration("timeout", "", "Maximum time to wait for the tasks, such as 5m")
                 .quiet("Do not show progress")
                 .bool("dry-run", "Change nothing, and show what would change, as stack diff does")
                 .text("format", "With --dry-run: 'json' prints one line of JSON per change");
@@ -58,12 +58,9 @@ final class StackDeploy {
         ConsequenceLines.warn(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         String stack = request.request().getStack().getNamespace();
-        if (!invocation.is("detach") || timeout.isPresent()) {
+        if (!invocation.is("detach")) {
             var progress = new StackProgress(invocation, invocation.is("quiet"), "muster stack ps " + stack);
             progress.await(services(response, true), services(response, false), timeout);
-        } else if (!services(response, true).isEmpty() && !invocation.has("detach")) {
-            invocation.warn("The tasks start in the background. `muster stack ps " + stack + "` shows their state;"
-                    + " --detach=false waits until they run");
         }
         RouteNotes.addresses(invocation, request.request().getStack().getServicesList());
     }
@@ -88,7 +85,7 @@ final class StackDeploy {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new CommandFailure("--timeout must be greater than 0");
         }
-        if (invocation.has("detach") && invocation.is("detach")) {
+        if (invocation.is("detach")) {
             throw new CommandFailure("--timeout and --detach cannot be combined");
         }
         return Optional.of(timeout);

@@ -71,7 +71,7 @@ final class StackHistory {
                 .text("to", "The number of a deploy in `stack history` (default: the previous successful deploy)")
                 .bool("current-content", "Use what the names of images and external secrets and configs mean today")
                 .bool("dry-run", "Show the plan, and change nothing")
-                .boolTrue("detach", 'd', "Return immediately (default); --detach=false waits until the tasks run")
+                .bool("detach", 'd', "Return immediately: do not wait until the tasks run")
                 .quiet("Do not show progress");
     }
 
