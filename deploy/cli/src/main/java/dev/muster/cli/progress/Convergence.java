@@ -70,9 +70,8 @@ final class Convergence {
         if (hook.isPresent()) {
             return hook.get();
         }
-        var next = JobRuns.next(now.service());
-        if (next.isPresent()) {
-            return new View(List.of(), true, Optional.of(new View.End.Done("next run at " + next.get())));
+        if (JobRuns.isScheduled(now.service())) {
+            return new View(List.of(), true, Optional.of(new View.End.Done(JobRuns.outlook(now.service()))));
         }
         View view = progress(now, nanos);
         Optional<View.End> end = view.end().or(() -> repeatedFailure.check(now, nanos, toComplete));

@@ -15,6 +15,7 @@ import java.util.Optional;
 public final class JobRuns {
     private JobRuns() {}
 
+    /** Also true from the removal of its schedule until a user runs it: no change of its spec starts a run. */
     public static boolean isScheduled(Service service) {
         return service.getJobStatus().hasSchedule();
     }
@@ -34,6 +35,14 @@ public final class JobRuns {
     public static Optional<Instant> next(Service service) {
         var status = service.getJobStatus().getSchedule();
         return status.hasNextAt() ? Optional.of(Timestamps.instant(status.getNextAt())) : Optional.empty();
+    }
+
+    /** When a job that is {@linkplain #isScheduled scheduled} and not stopped runs again. */
+    public static String outlook(Service job) {
+        return next(job)
+                .map(at -> "next run at " + at)
+                .orElse("no schedule: the job waits for `muster service run "
+                        + job.getSpec().getAnnotations().getName() + "`");
     }
 
     /** The current run and the results. They are stored as they end, so a skipped run precedes the one that caused it. */

@@ -37,6 +37,9 @@ final class Jobs {
                     "job " + name + " is still running: wait, or end the run with `muster service stop` and `start`");
         }
         var next = job.toBuilder();
+        if (ScheduledJobs.LABEL.of(job.getSpec()).isEmpty()) {
+            next.getJobStatusBuilder().clearSchedule();
+        }
         ScheduledJobs.begin(
                 next,
                 JobRun.newBuilder().setUser(changes.actor().map(Actor::getName).orElse("")),
@@ -48,8 +51,8 @@ final class Jobs {
 
     /** The job as clients see it. Docker's client would wait for the next run, but returns if an update is complete. */
     static Service shown(Service service) {
-        var next = JobRuns.next(service);
-        if (next.isEmpty() || service.hasUpdateStatus()) {
+
+        if (!JobRuns.isScheduled(service) || service.hasStopped() || service.hasUpdateStatus()) {
             return service;
         }
         var plannedAt = service.getJobStatus().getSchedule().getPlannedAt();
@@ -58,7 +61,7 @@ final class Jobs {
                         .setState(UpdateStatus.State.COMPLETED)
                         .setStartedAt(plannedAt)
                         .setCompletedAt(plannedAt)
-                        .setMessage("next run at " + next.get()))
+                        .setMessage(JobRuns.outlook(service)))
                 .build();
     }
 }

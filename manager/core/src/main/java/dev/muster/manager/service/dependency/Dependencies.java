@@ -9,6 +9,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.label.ScheduleOptions;
 import dev.muster.api.service.Canaries;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.JobRuns;
@@ -169,7 +170,8 @@ public final class Dependencies {
         var other = found.get();
         var condition = dependency.getCondition();
         if (Replicas.slots(other.getSpec()) == 0
-                || JobRuns.isScheduled(other)
+                || (JobRuns.isScheduled(other)
+                        && (condition != Dependency.Condition.COMPLETED || ScheduleOptions.TIMES.isIn(other.getSpec())))
                 || (matchesNoNode(state, other)
                         && (condition != Dependency.Condition.COMPLETED || dependency.getUnlessFailed()))) {
             // The dependency is not meant to run now. But a mistyped constraint must not skip a migration.

@@ -37,10 +37,13 @@ public final class ScheduledJobs {
         }
     }
 
-    /** Makes the status follow the job's new spec, and starts no run. Returns false if the spec has no schedule. */
+    /**
+     * Makes the status follow the job's new spec, and starts no run. A job whose schedule is removed keeps this status,
+     * without a next run, until a user runs it. Returns false for any other job without a schedule.
+     */
     public static boolean follow(Service.Builder job, ServiceSpec before, Instant now) {
         var spec = job.getSpec();
-        if (LABEL.of(spec).isEmpty()) {
+        if (LABEL.of(spec).isEmpty() && !job.getJobStatus().hasSchedule()) {
             return false;
         }
         var old = job.getJobStatus();

@@ -57,6 +57,20 @@ class JobsTest {
     }
 
     @Test
+    void aJobWhoseScheduleIsRemovedWaitsForAUser() {
+        var created = fixture.service(Specs.scheduled("job", "@daily", "late=1h"));
+        var spec = created.getSpec().toBuilder();
+        spec.getAnnotationsBuilder().clearLabels();
+        services.update(Specs.updateOf(created).setSpec(spec).build());
+
+        var idle = services.get(GetServiceRequest.newBuilder().setId("job").build());
+        assertThat(idle.getCounts().getDesired()).isZero();
+        assertThat(JobRuns.next(idle.getService())).isEmpty();
+        assertThat(idle.getService().getUpdateStatus().getMessage()).contains("muster service run job");
+        assertThat(run().getJobStatus()).matches(status -> status.getIteration() == 1 && !status.hasSchedule());
+    }
+
+    @Test
     void aJobWithoutAScheduleRunsAgainButIsNotRebalanced() {
         fixture.service(Specs.service("job").setGlobalJob(GlobalJobMode.getDefaultInstance()));
         assertThat(run().getJobStatus()).matches(status -> status.getIteration() == 2 && !status.hasSchedule());
