@@ -23,7 +23,7 @@
         <td class="num" data-label="${title} size">${row.size()}</td>
         <td class="num">@if(!removeFrom.isEmpty())
           <form data-path="/do/check-volume">
-            @template.fields(fields = Map.of("node", removeFrom, "volume", row.name(), "needed", row.use()))
+            @template.fields(fields = Map.of("node", removeFrom, "volume", row.name()))
             <button class="plain" aria-label="Remove the volume ${row.name()}">Remove…</button>
           </form>
         @endif</td>

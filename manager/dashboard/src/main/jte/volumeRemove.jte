@@ -12,11 +12,11 @@
     <p>It is permanently deleted from the disk of this node. Other nodes keep theirs.</p>
     <p>A volume plugin, however, may delete the data for all nodes.</p>
     @if(!needed.isEmpty())
-      <p><i class="mark warn"></i> It is needed by ${needed}, which would find it empty on this node.</p>
+      <p><i class="mark warn"></i> The volume is still in use: ${needed}.</p>
     @endif
     @template.confirmation(label = "Type the volume's name")
     <p>Or run this on ${fields.get("host")}:</p>
-    @template.command(text = "muster volume rm " + fields.get("volume"))
+    @template.command(text = "muster volume rm " + (needed.isEmpty() ? "" : "--force ") + fields.get("volume"))
     <p class="error" role="alert" hidden></p>
     <div class="actions"><button class="primary">Delete the data</button></div>
   </form>

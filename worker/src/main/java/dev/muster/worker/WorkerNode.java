@@ -11,6 +11,7 @@ import dev.muster.api.Peer;
 import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.VolumeNeed;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.host.BootToken;
 import dev.muster.host.SearchPath;
@@ -51,6 +52,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -248,6 +250,11 @@ public final class WorkerNode implements AutoCloseable {
     /** The last known list of managers. */
     public synchronized List<Peer> managers() {
         return agent.managers();
+    }
+
+    /** See {@link Agent#volumeNeeds}. */
+    public Optional<Map<String, VolumeNeed>> volumeNeeds(List<String> names) {
+        return agent.volumeNeeds(names);
     }
 
     public synchronized TaskControllers controllers() {

@@ -69,7 +69,7 @@ class VolumeCommandsTest {
         assertThat(daemon.requests()).isEmpty();
 
         assertThat(daemon.run("volume prune -a", "y\n").out())
-                .contains("services that are stopped", "muster node prune")
+                .contains("all volumes on this node that no service or container needs")
                 .endsWith("[y/N] Deleted Volumes:\nv\n\nTotal reclaimed space: 1.23MB\n");
         assertThat(daemon.requests().getFirst().path()).endsWith("?filters=%7B%22all%22%3A%7B%22true%22%3Atrue%7D%7D");
     }

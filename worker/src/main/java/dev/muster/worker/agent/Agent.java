@@ -6,14 +6,18 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.FindVolumeNeedsRequest;
 import dev.muster.api.LeaseReport;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.Peer;
+import dev.muster.api.ReportVolumesRequest;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.TrustRule;
+import dev.muster.api.VolumeNeed;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.service.TaskStates;
 import dev.muster.host.StateLock;
@@ -34,6 +38,7 @@ import dev.muster.worker.volume.NodeVolumes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -49,6 +54,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Agent implements AutoCloseable {
     private static final Duration ENDING_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration QUESTION_TIMEOUT = Duration.ofSeconds(15);
 
     private final NodeServices node;
     private final Supplier<NodeDescription> description;
@@ -288,6 +295,21 @@ public final class Agent implements AutoCloseable {
                                 || !known.getOpenRoutePortsList().equals(own.getOpenRoutePortsList())
                                 || !known.getErr().equals(own.getErr()))
                 : TaskStates.before(known.getState(), own.getState());
+    }
+
+    /** Asks the leader which of these volumes the cluster needs, by name. Empty if it does not answer, or is too old to. */
+    public Optional<Map<String, VolumeNeed>> volumeNeeds(List<String> names) {
+        var request = ReportVolumesRequest.newBuilder()
+                .setQuestion(FindVolumeNeedsRequest.newBuilder().addAllNames(names))
+                .build();
+        try {
+            return memory.link()
+                    .map(link -> link.call(QUESTION_TIMEOUT, manager -> manager.reportVolumes(request)))
+                    .filter(ReportVolumesResponse::hasAnswer)
+                    .map(response -> response.getAnswer().getNeedsMap());
+        } catch (LinkFailure _) {
+            return Optional.empty();
+        }
     }
 
     public boolean connected() {

@@ -91,6 +91,7 @@ final class AgentSession {
             var first = register(stream);
             var sessionId = first.getSessionId();
             notePeriod(first);
+            parts.memory().link(link);
             owner.registered(sessionId, first);
             loop("calls", () -> followCalls(sessionId));
             loop("session", () -> followSession(stream));

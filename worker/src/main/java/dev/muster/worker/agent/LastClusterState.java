@@ -14,6 +14,7 @@ final class LastClusterState {
     private String sessionId = "";
     private SessionMessage session = SessionMessage.getDefaultInstance();
     private boolean connected;
+    private Optional<ManagerLink> link = Optional.empty();
 
     /** The tables that this node has reported as known, until the manager says which parts remain valid. */
     private KnownTables known = KnownTables.NONE;
@@ -76,6 +77,15 @@ final class LastClusterState {
 
     synchronized SessionMessage session() {
         return session;
+    }
+
+    synchronized void link(ManagerLink latest) {
+        link = Optional.of(latest);
+    }
+
+    /** That of the latest session. Its calls fail once the session is over. */
+    synchronized Optional<ManagerLink> link() {
+        return link;
     }
 
     synchronized void sessionId(String id) {

@@ -69,13 +69,18 @@ public final class NodeVolumes {
      * @param force whether to ignore a missing volume
      */
     public void remove(String name, boolean force) {
+        requireUnused(name);
+        volumes.remove(name, force);
+    }
+
+    /** Fails if a task or a container of this node uses the volume. */
+    public void requireUnused(String name) {
         var inUse = users().getOrDefault(name, Set.of()).stream()
                 .filter(task -> !hasLeft.test(task, name))
                 .toList();
         if (!inUse.isEmpty() && volumes.inspect(name).isPresent()) {
             throw VolumeFailure.inUse(name, inUse);
         }
-        volumes.remove(name, force);
     }
 
     /** Removes all unused volumes that {@code which} accepts, except those of plugins: other nodes may use their data. */

@@ -30,6 +30,9 @@ public final class Prune {
     /** Posts to a route that prunes, prints the names in the answer's field, and returns the number of bytes freed. */
     public static long run(Invocation invocation, Route route, String field, String heading) {
         var answer = invocation.post(route, "");
+        if (!answer.text("Warning").isEmpty()) {
+            invocation.warn(answer.text("Warning"));
+        }
         print(invocation.console(), heading, answer.texts(field));
         return answer.number("SpaceReclaimed");
     }

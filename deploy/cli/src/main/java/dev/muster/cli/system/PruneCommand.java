@@ -40,7 +40,7 @@ final class PruneCommand {
         String removed =
                 ":\n  - all stopped containers on this node\n  - all networks that are not used by a service or a"
                         + " running container\n"
-                        + (volumes ? "  - all anonymous volumes on this node that no task uses\n" : "")
+                        + (volumes ? "  - all anonymous volumes on this node that no service or container needs\n" : "")
                         + (all
                                 ? "  - all images on this node that no task uses\n"
                                 : "  - all images on this node without a tag\n")

@@ -75,7 +75,10 @@ public final class VolumeCommands {
                                 "[OPTIONS] VOLUME [VOLUME...]",
                                 "Remove volumes and their data",
                                 () -> Consent.addTo(new Flags())
-                                        .bool("force", 'f', "No error if a volume does not exist"),
+                                        .bool(
+                                                "force",
+                                                'f',
+                                                "Also if a service needs it; no error if it does not exist"),
                                 VolumeCommands::remove)
                         .alias("remove"));
     }
@@ -146,16 +149,12 @@ public final class VolumeCommands {
         Prune.confirm(
                 invocation,
                 "volume",
-                all
-                        ? " all volumes on this node that no task uses, including those of services that are stopped"
-                                + " or scaled to 0.\n`muster node prune --named-volumes NODE` keeps the volumes that"
-                                + " services refer to."
-                        : " anonymous volumes on this node that no task uses.");
+                (all ? " all" : " anonymous") + " volumes on this node that no service or container needs.");
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
     }
 
     /**
-     * Removes volumes that no task uses, and prints them.
+     * Removes volumes that nothing needs, and prints them.
      *
      * @param all whether to remove named volumes too
      * @return the number of bytes freed

@@ -8,8 +8,10 @@ import dev.muster.api.Filter;
 import dev.muster.api.ListClusterVolumesRequest;
 import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.UpdateClusterVolumeRequest;
+import dev.muster.api.VolumeNeed;
 import dev.muster.api.call.ClusterVolumeCalls;
 import dev.muster.api.label.LabelPlace;
+import dev.muster.api.volume.VolumeRemovals;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
@@ -42,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The volumes of this node and, on a manager, the cluster volumes: {@code docker volume}. A name means the node's volume first.
@@ -50,10 +54,25 @@ import java.util.random.RandomGenerator;
  * @param control throws the error for the caller while this node is not a manager
  */
 public record DockerVolumes(
-        NodeVolumes volumes, InstantSource clock, RandomGenerator random, Supplier<Control> control) {
+        NodeVolumes volumes, InstantSource clock, RandomGenerator random, Supplier<Control> control, Needs needs) {
 
     /** In older API versions, pruning removes named volumes too. */
     private static final String ONLY_ANONYMOUS_SINCE = "1.42";
+
+    /**
+     * The clients that send {@code force} only if their user asks for it. Compose, Terraform and many other programs always
+     * send it, because in Docker it only ignores a missing volume.
+     */
+    private static final Pattern FORCES_ON_REQUEST = Pattern.compile("(muster|Docker-Client)/v?[0-9].*");
+
+    private static final String NOT_ASKED = "no manager has said whether a service needs it";
+
+    /** Asks the managers which of this node's volumes the cluster needs. */
+    @FunctionalInterface
+    public interface Needs {
+        /** By name. Empty if this node is in a cluster, and gets no answer. */
+        Optional<Map<String, VolumeNeed>> of(List<String> names);
+    }
 
     private static Rule changing(String action) {
         return Rule.of(UserRole.OPERATOR, action, ObjectType.VOLUME).recording(Recorded.OUTCOME);
@@ -200,9 +219,30 @@ public record DockerVolumes(
                     .setForce(request.isOn("force"));
             calls(request).call(ClusterVolumeCalls.remove(), removal.build());
         } else {
+            requireUnneeded(request);
             volumes.remove(request.id(), request.isOn("force"));
         }
         request.exchange().respond(204);
+    }
+
+    private void requireUnneeded(DockerRequest request) {
+        String name = request.id();
+        boolean forced = request.isOn("force")
+                && request.exchange()
+                        .header("User-Agent")
+                        .filter(FORCES_ON_REQUEST.asMatchPredicate())
+                        .isPresent();
+        if (forced || volumes.inspect(name).isEmpty()) {
+            return;
+        }
+        // Force would not help against these users, so they come first.
+        volumes.requireUnused(name);
+        needs.of(List.of(name))
+                .map(found -> Optional.ofNullable(found.get(name)).flatMap(VolumeRemovals::obstacle))
+                .orElse(Optional.of(NOT_ASKED))
+                .ifPresent(obstacle -> {
+                    throw new HttpFailure(409, VolumeRemovals.refusal(name, obstacle));
+                });
     }
 
     private void prune(DockerRequest request) throws IOException {
@@ -219,9 +259,19 @@ public record DockerVolumes(
         }
         boolean all = named;
         Pruning pruning = Pruning.of(others, clock.instant());
-        NodeVolumes.Pruned pruned = volumes.prune(
-                volume -> (all || volume.unnamed()) && pruning.matches(volume.labels(), volume.createdAt()));
+        var chosen = volumes.list().stream()
+                .filter(volume -> (all || volume.unnamed()) && pruning.matches(volume.labels(), volume.createdAt()))
+                .toList();
+        var needed = needs.of(chosen.stream().map(Volume::name).toList());
+        var unneeded = chosen.stream()
+                .filter(volume -> needed.filter(found -> !found.containsKey(volume.name()))
+                        .isPresent())
+                .collect(Collectors.toSet());
+        NodeVolumes.Pruned pruned = volumes.prune(unneeded::contains);
         ObjectNode body = DockerJson.object();
+        if (needed.isEmpty() && !chosen.isEmpty()) {
+            body.put("Warning", "All volumes are kept, because no manager has said which ones services need");
+        }
         pruned.names().forEach(body.putArray("VolumesDeleted")::add);
         request.respond(body.put("SpaceReclaimed", pruned.bytes()));
     }

@@ -49,7 +49,7 @@ class CallAuditTest {
     /** The real declaration of a route whose handler needs a worker. */
     private static Route declared(String name) {
         var real = new Router(Access.ROOT);
-        new DockerVolumes(null, null, null, null).addTo(real);
+        new DockerVolumes(null, null, null, null, null).addTo(real);
         new DockerImages(null, null, null, null).addTo(real);
         new DockerCommits(null, null).addTo(real);
         return real.routes().stream()

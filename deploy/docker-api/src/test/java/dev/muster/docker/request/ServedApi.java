@@ -34,12 +34,20 @@ public final class ServedApi implements AutoCloseable {
         return ask(method, path, "application/json", json.getBytes(UTF_8));
     }
 
+    public Answer askAs(String userAgent, String method, String path) throws IOException {
+        return send(method, path, "\r\nUser-Agent: " + userAgent, new byte[0]);
+    }
+
     Answer ask(String method, String path, String type, byte[] body) throws IOException {
+        return send(method, path, type.isEmpty() ? "" : "\r\nContent-Type: " + type, body);
+    }
+
+    private Answer send(String method, String path, String headers, byte[] body) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
             var out = Channels.newOutputStream(channel);
             String head = method + " " + path + " HTTP/1.1\r\nHost: docker\r\nConnection: close\r\nContent-Length: "
-                    + body.length + (type.isEmpty() ? "" : "\r\nContent-Type: " + type) + "\r\n\r\n";
+                    + body.length + headers + "\r\n\r\n";
             out.write(head.getBytes(UTF_8));
             out.write(body);
             String all = new String(Channels.newInputStream(channel).readAllBytes(), ISO_8859_1);

@@ -2,6 +2,7 @@ package dev.muster.docker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.VolumeNeed;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DockerVolumesTest {
     private ControlFixture fixture;
@@ -37,6 +40,7 @@ class DockerVolumesTest {
     Path directory;
 
     private final Map<String, Set<String>> tasks = new HashMap<>();
+    private Optional<Map<String, VolumeNeed>> needs = Optional.of(Map.of());
     private ServedApi api;
 
     @BeforeEach
@@ -44,12 +48,17 @@ class DockerVolumesTest {
         var router = new Router(Access.ROOT);
         var volumes = new NodeVolumes(
                 LocalVolumes.open(directory.resolve("volumes"), () -> NOW, new HostEvents()), () -> tasks);
-        new DockerVolumes(volumes, () -> NOW, new Random(1), () -> {
-                    if (fixture == null) {
-                        throw ControlFailure.unavailable("not a manager");
-                    }
-                    return fixture.control;
-                })
+        new DockerVolumes(
+                        volumes,
+                        () -> NOW,
+                        new Random(1),
+                        () -> {
+                            if (fixture == null) {
+                                throw ControlFailure.unavailable("not a manager");
+                            }
+                            return fixture.control;
+                        },
+                        _ -> needs)
                 .addTo(router);
         api = new ServedApi(directory, router);
     }
@@ -145,6 +154,49 @@ class DockerVolumesTest {
                         .body())
                 .isEqualTo("{\"VolumesDeleted\":[\"old\"],\"SpaceReclaimed\":5}");
         assertThat(directory.resolve("volumes/data/_data")).isDirectory();
+    }
+
+    private void createNeeded() throws IOException {
+        for (var name : List.of("db", "left", "old")) {
+            api.ask("POST", "/volumes/create", "{\"Name\":\"" + name + "\"}");
+        }
+        var need = VolumeNeed.newBuilder().addServices("shop_db");
+        needs = Optional.of(
+                Map.of("db", need.build(), "left", need.setLeftBehind(true).build()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1.41/volumes/prune", "/volumes/prune?filters=%7B%22all%22%3A%5B%22true%22%5D%7D"})
+    void aPruneKeepsWhatServicesReferTo(String path) throws IOException {
+        createNeeded();
+        assertThat(api.ask("POST", path).body()).isEqualTo("{\"VolumesDeleted\":[\"old\"],\"SpaceReclaimed\":0}");
+    }
+
+    @Test
+    void keepsAllVolumesIfNoManagerAnswers() throws IOException {
+        createNeeded();
+        needs = Optional.empty();
+        assertThat(api.ask("POST", "/v1.41/volumes/prune").body())
+                .contains("\"VolumesDeleted\":[]", "All volumes are kept");
+        assertThat(api.ask("DELETE", "/volumes/old").body()).contains("no manager has said", "--force old");
+        assertThat(api.askAs("muster/0.4.0", "DELETE", "/volumes/old?force=1").status())
+                .isEqualTo(204);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "muster/0.4.0, 204",
+        "Docker-Client/20.10.24+dfsg1 (linux), 204",
+        "compose/v2.29.7, 409",
+        "Docker-Client/unknown-version (linux), 409",
+        "Go-http-client/1.1, 409"
+    })
+    void onlyAUsersOwnForceRemovesWhatAServiceNeeds(String client, int status) throws IOException {
+        createNeeded();
+        assertThat(api.askAs(client, "DELETE", "/volumes/db").body())
+                .contains("service shop_db needs it", "muster volume rm --force db");
+        assertThat(api.askAs(client, "DELETE", "/volumes/db?force=1").status()).isEqualTo(status);
+        assertThat(api.askAs(client, "DELETE", "/volumes/left").status()).isEqualTo(204);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.muster.node.api;
 
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.LocalNodeState;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NodeRole;
 import dev.muster.api.call.NodeCalls;
@@ -41,6 +42,7 @@ import dev.muster.worker.WorkerNode;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.registry.ResolvedImage;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -96,7 +98,15 @@ final class ApiRoutes {
                 .useManager(() -> part.manager()
                         .map(manager -> new ManagerTrust(manager.states().current())));
         new DockerDiskUse(worker::diskUse, host.builds()).addTo(router);
-        new DockerVolumes(worker.volumes(), clock, host.sources().random().split(), part::control).addTo(router);
+        new DockerVolumes(
+                        worker.volumes(),
+                        clock,
+                        host.sources().random().split(),
+                        part::control,
+                        names -> part.state() == LocalNodeState.LOCAL_INACTIVE
+                                ? Optional.of(Map.of())
+                                : worker.volumeNeeds(names))
+                .addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
         var transfers = new DockerTransfers(
                 worker.userImages(),

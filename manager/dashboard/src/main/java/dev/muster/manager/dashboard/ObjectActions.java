@@ -8,6 +8,7 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.Names;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.NodeVolume;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.call.ControlCalls;
@@ -91,12 +92,10 @@ record ObjectActions(Calls calls) {
         String node = form.text("node");
         String host = Nodes.name(new NodeActions(calls).node(node));
         var request = ListVolumesRequest.newBuilder().setNode(node).addNames(name);
-        String obstacle = VolumeSize.obstacle(
-                name,
-                host,
-                calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList());
-        var fields = Map.of("node", node, "host", host, "volume", name);
-        String needed = form.optional("needed").orElse("");
+        var found = calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList();
+        String obstacle = VolumeSize.obstacle(name, host, found);
+        String needed = found.stream().map(NodeVolume::getNeed).findFirst().orElse("");
+        var fields = Map.of("node", node, "host", host, "volume", name, "needed", needed);
         return Html.of(out -> JtevolumeRemoveGenerated.render(out, null, fields, obstacle, needed));
     }
 
@@ -108,6 +107,7 @@ record ObjectActions(Calls calls) {
                 RemoveVolumeRequest.newBuilder()
                         .setNode(form.text("node"))
                         .setName(name)
+                        .setForce(!form.optional("needed").orElse("").isEmpty())
                         .build());
         return new Done("The volume " + name + " is removed from " + form.text("host") + ", with all its data.")
                 .thenGoTo("/volumes");

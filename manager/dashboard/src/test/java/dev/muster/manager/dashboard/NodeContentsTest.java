@@ -172,6 +172,8 @@ class NodeContentsTest {
                 .doesNotContain("<form");
 
         answer(ListVolumesResponse.newBuilder().addVolumes(NodeVolume.getDefaultInstance()));
-        assertThat(post("check-volume", form)).contains("/do/remove-volume", "name=\"name\"");
+        assertThat(post("check-volume", form))
+                .contains("/do/remove-volume", "name=\"name\"")
+                .doesNotContain("--force");
     }
 }

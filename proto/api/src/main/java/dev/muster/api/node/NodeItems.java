@@ -40,6 +40,9 @@ public final class NodeItems {
         if (item.getServicesCount() > 0) {
             return "service " + String.join(", ", item.getServicesList());
         }
+        if (!item.getOperation().isEmpty()) {
+            return "the " + item.getOperation();
+        }
         if (item.getInUse()) {
             return "a task that is starting";
         }

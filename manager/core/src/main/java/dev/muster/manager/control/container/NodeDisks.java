@@ -91,6 +91,8 @@ public final class NodeDisks {
             NodeItem item = needs.marked(planned);
             if (item.getServicesCount() > 0) {
                 result.addSkipped(NodeItems.skipped(item, "service " + item.getServices(0) + " uses it now"));
+            } else if (!item.getOperation().isEmpty()) {
+                result.addSkipped(NodeItems.skipped(item, "the " + item.getOperation() + " needs it now"));
             } else if (!planned.getRollbacksList().containsAll(item.getRollbacksList())) {
                 result.addSkipped(NodeItems.skipped(
                         item, "a rollback of " + String.join(", ", item.getRollbacksList()) + " needs it now"));

@@ -28,6 +28,7 @@ final class PrunePlans {
             if (request.getKindsList().contains(item.getKind())
                     && (!item.getInUse() || released)
                     && item.getServicesCount() == 0
+                    && item.getOperation().isEmpty()
                     && (item.getRollbacksCount() == 0 || request.getRollbacks())) {
                 unused.add(item);
                 if (item.getKind() == NodeItem.Kind.CONTAINER) {

@@ -12,9 +12,11 @@ import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.RemoveVolumeResponse;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
+import dev.muster.api.volume.VolumeRemovals;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.rpc.RpcFailure;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -43,16 +45,30 @@ public final class Volumes {
      */
     public ListVolumesResponse list(ListVolumesRequest request) {
         var node = Lookup.node(transactions.read(), request.getNode());
-        return ask(node, NodeCall.LIST_VOLUMES, request);
+        var answer = ask(node, NodeCall.LIST_VOLUMES, request).toBuilder();
+        if (request.getNamesCount() > 0) {
+            var needs = new VolumeNeeds(transactions.read(), node.getId());
+            answer.getVolumesBuilderList()
+                    .forEach(volume -> needs.of(volume.getName())
+                            .flatMap(VolumeRemovals::obstacle)
+                            .ifPresent(volume::setNeed));
+        }
+        return answer.build();
     }
 
     /**
      * Removes a volume with all that is in it from one node.
      *
-     * @throws ControlFailure if a task there uses it, or the node does not answer
+     * @throws ControlFailure if a task there uses it, a service needs it and the request is not forced, or the node does not answer
      */
     public RemoveVolumeResponse remove(RemoveVolumeRequest request) {
-        var node = Lookup.exactNode(transactions.read(), request.getNode());
+        var state = transactions.read();
+        var node = Lookup.exactNode(state, request.getNode());
+        var obstacle =
+                new VolumeNeeds(state, node.getId()).of(request.getName()).flatMap(VolumeRemovals::obstacle);
+        if (obstacle.isPresent() && !request.getForce()) {
+            throw ControlFailure.precondition(VolumeRemovals.refusal(request.getName(), obstacle.get()));
+        }
         // Recorded first: data must not be deleted without a record of who did it.
         note(request.getName(), "asked of " + name(node));
         try {

@@ -13,6 +13,7 @@ import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
 import dev.muster.api.FindSourceRequest;
 import dev.muster.api.FindSourceResponse;
+import dev.muster.api.FindVolumeNeedsRequest;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
 import dev.muster.api.ReportCsiWorkRequest;
@@ -29,9 +30,11 @@ import dev.muster.api.UpdateNodeDescriptionResponse;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.UpdateTaskStatusResponse;
 import dev.muster.manager.loop.LeaderTerm;
+import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.proposal.Proposer;
+import dev.muster.manager.state.proposal.ReadFailedException;
 import dev.muster.pki.Caller;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -242,7 +245,20 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
         answer(
                 "ReportVolumes",
                 observer,
-                (dispatcher, nodeId) -> dispatcher.reportVolumes(nodeId, request.getSessionId(), request.getReport()));
+                (dispatcher, nodeId) -> request.hasQuestion()
+                        ? volumeNeeds(nodeId, request.getQuestion())
+                        : dispatcher.reportVolumes(nodeId, request.getSessionId(), request.getReport()));
+    }
+
+    private ReportVolumesResponse volumeNeeds(String nodeId, FindVolumeNeedsRequest question) {
+        try {
+            // A leader that has been replaced would not know the newest services.
+            return ReportVolumesResponse.newBuilder()
+                    .setAnswer(new VolumeNeeds(reads.get(), nodeId).of(question))
+                    .build();
+        } catch (ReadFailedException _) {
+            throw DispatcherStatus.notLeader(leader.get());
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.muster.api.RemoveVolumeResponse;
 import dev.muster.api.channel.CallFrames;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.simulation.Specs;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.List;
@@ -67,6 +68,26 @@ class VolumesTest {
         remove("data");
         assertThat(node.requests(NodeCall.REMOVE_VOLUME).getFirst().getName()).isEqualTo("data");
         assertThat(audit()).containsExactly("data asked of w1");
+    }
+
+    @Test
+    void theVolumeOfAServiceIsRemovedOnlyByForce() {
+        var spec = ControlFixture.spec("db", "postgres:15");
+        Specs.addVolume(spec, "data", "/data");
+        cluster.service(spec);
+        var node = answer(CallFrames.message(RemoveVolumeResponse.getDefaultInstance()));
+
+        assertThatThrownBy(() -> remove("data")).hasMessageContaining("service db needs it");
+        assertThat(node.calls).isEmpty();
+
+        cluster.control
+                .volumes()
+                .remove(RemoveVolumeRequest.newBuilder()
+                        .setNode("w1")
+                        .setName("data")
+                        .setForce(true)
+                        .build());
+        assertThat(node.calls).hasSize(1);
     }
 
     @Test

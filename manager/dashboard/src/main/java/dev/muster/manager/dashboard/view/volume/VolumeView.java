@@ -150,10 +150,7 @@ public record VolumeView(
     }
 
     private static Location location(VolumesView.Row row, VolumesView.Location node, boolean unused) {
-        String needed =
-                unused || row.users().isNone() ? "" : "service " + row.users().text();
-        return new Location(
-                node, unused, Map.of("node", node.id(), "host", node.name(), "volume", row.name(), "needed", needed));
+        return new Location(node, unused, Map.of("node", node.id(), "host", node.name(), "volume", row.name()));
     }
 
     private static Optional<String> cause(ClusterState state, VolumesView.Use use) {
