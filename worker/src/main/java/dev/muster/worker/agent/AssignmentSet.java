@@ -139,7 +139,7 @@ record AssignmentSet(
         var guarded = new TreeMap<String, TaskLease>();
         tasks.forEach((id, task) -> {
             var revision = revisions.get(Ids.revision(task));
-            if (revision != null && FailoverLabel.guards(revision) && !TaskStates.ended(task)) {
+            if (revision != null && (task.hasLease() || FailoverLabel.guards(revision)) && !TaskStates.ended(task)) {
                 guarded.put(id, task.getLease());
             }
         });

@@ -174,6 +174,10 @@ public final class Guards implements AutoCloseable {
         }
     }
 
+    public boolean has(String taskId) {
+        return guard(ContainerIds.of(taskId)).isPresent();
+    }
+
     private Optional<Guard> guard(String containerId) {
         return Optional.ofNullable(byContainer.get(containerId)).map(Entry::guard);
     }

@@ -58,6 +58,23 @@ public final class MountTable {
                 .findFirst();
     }
 
+    /** A file system's type, and where it is mounted. */
+    public record Mounted(Path point, String type) {}
+
+    /** The mount that has a path without links. Of several at one point, the last hides the others. */
+    public static Mounted around(Path real) throws IOException {
+        var found = new Mounted(Path.of("/"), "");
+        for (var line : Files.readAllLines(TABLE, StandardCharsets.ISO_8859_1)) {
+            var point = FileNames.path(unescape(line.split(" ", MOUNT_POINT_FIELD + 2)[MOUNT_POINT_FIELD]));
+            if (real.startsWith(point) && point.startsWith(found.point())) {
+                found = new Mounted(
+                        point,
+                        line.substring(line.indexOf(" - ") + " - ".length()).split(" ", 2)[0]);
+            }
+        }
+        return found;
+    }
+
     /** The directory that takes the writes to a process's root; empty unless that is an overlay. */
     public static Optional<Path> upperDirectory(long pid) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + pid + "/mountinfo"), StandardCharsets.ISO_8859_1).stream()

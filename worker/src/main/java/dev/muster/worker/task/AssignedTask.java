@@ -66,7 +66,8 @@ public record AssignedTask(
      * with data: the journal may be from the same old disk.
      */
     public AssignedTask unconfirmed() {
-        boolean hasData = task.getDesiredState() == TaskState.TASK_RUNNING && task.getExpectedVolumesCount() > 0;
+        boolean hasData = task.getDesiredState() == TaskState.TASK_RUNNING
+                && task.getExpectedVolumesCount() + task.getExpectedMountsCount() > 0;
         return task.getDesiredState() != TaskState.TASK_COMPLETE && !hasData
                 ? this
                 : new AssignedTask(
@@ -79,7 +80,7 @@ public record AssignedTask(
     }
 
     boolean isGuarded() {
-        return revision.filter(FailoverLabel::guards).isPresent();
+        return task.hasLease() || revision.filter(FailoverLabel::guards).isPresent();
     }
 
     /** The container spec of the service; the default instance while the revision is missing. */

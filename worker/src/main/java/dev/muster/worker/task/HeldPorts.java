@@ -34,12 +34,15 @@ final class HeldPorts {
                 .toList();
     }
 
-    /** The state of a container that an earlier process has left: one that lacks ports counts as a trial. */
+    /** The state of a container that an earlier process has left: one counts as a trial if it lacks ports, or may lack its image's files. */
     static Container adopted(Container found, AssignedTask assigned, TaskStatus status) {
         return found == Container.CREATED
                         && TaskStates.before(status.getState(), TaskState.TASK_STARTING)
-                        && status.getHostPortsCount()
-                                < SandboxPlan.hostPorts(assigned).size()
+                        && (status.getHostPortsCount()
+                                        < SandboxPlan.hostPorts(assigned).size()
+                                || status.getContainer().getFoundMountsList().stream()
+                                        .anyMatch(
+                                                mount -> !mount.getKeptVolume().isEmpty()))
                 ? Container.TRIAL
                 : found;
     }

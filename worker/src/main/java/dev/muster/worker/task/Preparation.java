@@ -1,7 +1,9 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.FoundMount;
 import dev.muster.api.Ids;
+import dev.muster.api.Mount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.ResourceRequirements;
@@ -76,6 +78,12 @@ final class Preparation {
     private String hostname = "";
     private long pullNanos;
     private List<PortConfig> heldPorts = List.of();
+    private List<FoundMount> found = List.of();
+
+    /** The kept volumes that get the image's files: now, or after a trial if the former task still has them. */
+    private List<Mount> unfilled = List.of();
+
+    private boolean fillsLater;
     private InjectedFiles files = new InjectedFiles(List.of(), List.of());
     private List<ContainerMount> mounts = List.of();
     private List<Path> secretPaths = List.of();
@@ -138,9 +146,13 @@ final class Preparation {
         return pullNanos;
     }
 
-    /** Whether the container lacks {@link HeldPorts}, and must not be started. */
+    /** Whether the container lacks {@link HeldPorts} or files of its image, and must not be started. */
     boolean isTrial() {
-        return !heldPorts.isEmpty();
+        return !heldPorts.isEmpty() || fillsLater;
+    }
+
+    List<FoundMount> found() {
+        return found;
     }
 
     /** Creates the container from the gathered parts. */
@@ -169,11 +181,15 @@ final class Preparation {
                 standalone,
                 isolation().joined(),
                 isolation().users(),
-                assigned.isGuarded());
+                assigned.isGuarded() || found.stream().anyMatch(FoundMount::getShared));
         node.gate().pass(() -> {
             node.runtime().create(plan);
             return plan;
         });
+        if (!fillsLater) {
+            unfilled.forEach(mount ->
+                    node.volumes().kept().filled(mount.getSource(), plan.image().digest()));
+        }
         return new Prepared(effective, sandbox == null ? List.of() : sandbox.hostPorts());
     }
 
@@ -220,11 +236,26 @@ final class Preparation {
             effective = TaskMounts.withOwnPaths(
                     effective, node.socket(), node.volumes().root());
         }
+        effective = new KeptMounts(node, assigned).forNew(effective);
+        mount(effective, handle);
+        image = handle;
+        spec = effective;
+    }
+
+    private void mount(ContainerSpec effective, ImageHandle handle) throws InterruptedException {
+        var sources = new FoundMounts(node, assigned);
+        sources.requireSources(effective);
         var all = new ArrayList<>(new TaskMounts(node).resolve(taskId, ClusterMounts.others(effective), handle));
         all.addAll(ClusterMounts.resolve(node.csi(), assigned, effective));
         mounts = all;
-        image = handle;
-        spec = effective;
+        found = sources.look(effective);
+        sources.requireSame(effective, found);
+        var kept = new KeptMounts(node, assigned);
+        unfilled = kept.unfilled(effective, handle);
+        fillsLater = kept.areInUse(unfilled);
+        if (!fillsLater) {
+            unfilled.forEach(mount -> kept.fill(mount, handle));
+        }
     }
 
     static ImageHandle pull(ImageService images, ImageReference reference, String auth, LongSupplier nanoClock)

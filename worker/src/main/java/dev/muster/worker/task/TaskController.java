@@ -225,7 +225,7 @@ final class TaskController {
                 }
                 listener.detached(progress.assigned());
             }
-            case TaskStep.Remark _ -> report(progress.status());
+            case TaskStep.Remark _ -> remark();
             case TaskStep.Await await -> {}
         }
     }
@@ -237,12 +237,15 @@ final class TaskController {
             progress.ended(Optional.empty());
         }
         new TaskMounts(node).requireData(assigned().task(), true);
-        var preparation = new Preparation(node, hooks.next());
+        var next = hooks.next();
+        var preparation = new Preparation(node, next);
         if (!hooks.beforePreparation() || !progress.whilePlanned(new TaskStep.Prepare(), preparation::gather)) {
             return;
         }
         var prepared = preparation.create();
         spec = prepared.spec();
+        progress.looked(
+                preparation.found(), List.of(), !next.task().getKeepsVolumesOf().isEmpty());
         progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
         hooks.prepared();
         events().publish("create");
@@ -270,10 +273,30 @@ final class TaskController {
         }
         exitWatch.start();
         watchHealth();
-        progress.remark(remarks -> remarks.withVolumes(
-                TaskMounts.hiddenByImage(assigned().container(), spec), TaskMounts.anonymous(spec)));
+        noteVolumes();
         node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
         portWatch.start(spec);
+    }
+
+    private void noteVolumes() {
+        progress.remark(remarks -> remarks.withVolumes(
+                TaskMounts.hiddenByImage(assigned().container(), spec), TaskMounts.anonymous(spec)));
+    }
+
+    private void remark() throws InterruptedException {
+        var before = progress.status();
+        if (progress.looksAgain()) {
+            var task = assigned();
+            spec = new KeptMounts(node, task).forExisting(spec);
+            progress.looked(
+                    new FoundMounts(node, task).look(spec),
+                    TaskMounts.anonymous(spec),
+                    !task.task().getKeepsVolumesOf().isEmpty());
+            noteVolumes();
+        }
+        if (!progress.remarks().addTo(progress.status()).equals(before)) {
+            report(progress.status());
+        }
     }
 
     private void stopContainer(boolean forHealth) throws InterruptedException {

@@ -160,7 +160,8 @@ public final class TaskControllers implements AutoCloseable {
     }
 
     private void guard(AssignedTask task, TaskController controller) {
-        if (task.isGuarded()) {
+        // A guard must also learn that the lease has gone.
+        if (task.isGuarded() || node.guards().has(task.id())) {
             node.guards()
                     .assign(
                             task.task(),

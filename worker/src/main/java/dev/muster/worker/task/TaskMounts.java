@@ -9,6 +9,7 @@ import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.host.DurationText;
 import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
@@ -77,6 +78,7 @@ record TaskMounts(NodeServices node) {
     static List<String> hiddenByImage(ContainerSpec written, ContainerSpec effective) {
         return effective.getMountsList().stream()
                 .skip(written.getMountsCount())
+                .filter(mount -> mount.getSource().isEmpty())
                 .map(Mount::getTarget)
                 .filter(target -> NestedMounts.inNamedVolume(effective.getMountsList(), target))
                 .limit(MAX_HIDDEN)
@@ -202,9 +204,12 @@ record TaskMounts(NodeServices node) {
                         options.getDriver().getOptionsMap(),
                         options.getLabelsMap(),
                         false);
-        boolean copies = !options.getNoCopy() && options.getSubpath().isEmpty();
+        boolean copies = !options.getNoCopy() && options.getSubpath().isEmpty() && !ServiceMounts.isKept(mount);
         var volume =
                 node.volumes().use(taskId, request, copies ? filler(image, mount.getTarget()) : VolumeFiller.none());
+        if (!mount.getReadOnly()) {
+            node.volumes().kept().used(volume.name(), ServiceMounts.isKept(mount));
+        }
         var source =
                 options.getSubpath().isEmpty() ? volume.mountpoint() : subpath(taskId, volume, options.getSubpath());
         return ContainerMount.Bind.own(source, mount.getTarget(), mount.getReadOnly());

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.FoundMount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
@@ -32,6 +33,7 @@ final class TaskProgress {
     private boolean stopping;
     private Optional<String> unhealthy = Optional.empty();
     private boolean released;
+    private boolean looksAgain;
     private Container container = Container.ABSENT;
     private HealthState.Phase health = HealthState.Phase.HEALTHY;
     private Optional<ContainerExit> exit = Optional.empty();
@@ -68,6 +70,8 @@ final class TaskProgress {
             if (erasing) {
                 return false;
             }
+            looksAgain |= assigned.task().getKeepsVolumesOf().isEmpty()
+                    && !next.task().getKeepsVolumesOf().isEmpty();
             assigned = next;
             withdrawn = false;
             woken();
@@ -148,6 +152,7 @@ final class TaskProgress {
         update(() -> {
             container = HeldPorts.adopted(now, assigned, status);
             exit = how;
+            looksAgain = now == Container.RUNNING;
             stopping |= now == Container.ENDED && !TaskStates.before(situation().desired(), TaskState.TASK_SHUTDOWN);
         });
     }
@@ -176,6 +181,25 @@ final class TaskProgress {
                             .setHostname(hostname)
                             .setPid(pid))
                     .build();
+        });
+    }
+
+    /** Whether the mounts of a running container need a look: another process has made it, or its volumes are now kept. */
+    boolean looksAgain() {
+        return lock.read(() -> looksAgain && container == Container.RUNNING);
+    }
+
+    /** @param keeping whether the look was for an assignment that keeps volumes */
+    void looked(List<FoundMount> found, List<String> anonymous, boolean keeping) {
+        update(() -> {
+            looksAgain = !keeping && !assigned.task().getKeepsVolumesOf().isEmpty();
+            var next = status.getContainer().toBuilder().clearFoundMounts().addAllFoundMounts(found);
+            if (next.getAnonymousVolumesCount() > 0) {
+                next.clearAnonymousVolumes().addAllAnonymousVolumes(anonymous);
+            }
+            if (!next.build().equals(status.getContainer())) {
+                status = status.toBuilder().setContainer(next).build();
+            }
         });
     }
 
@@ -223,6 +247,7 @@ final class TaskProgress {
         try (var _ = lock.hold()) {
             lock.await(() -> closed
                     || !(TaskPlan.decide(situation()) instanceof TaskStep.Await)
+                    || looksAgain()
                     || !remarks().addTo(status).equals(status));
             if (closed) {
                 return Optional.empty();

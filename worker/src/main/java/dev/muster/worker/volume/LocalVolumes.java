@@ -2,7 +2,6 @@ package dev.muster.worker.volume;
 
 import dev.muster.api.volume.DataCheck;
 import dev.muster.host.AtomicFiles;
-import dev.muster.host.FileTrees;
 import dev.muster.host.StateLock;
 import dev.muster.worker.event.HostEvents;
 import java.io.IOException;
@@ -33,6 +32,7 @@ public final class LocalVolumes {
     private final VolumeInventory inventory;
     private final VolumeReporter reporter;
     private final RemovedVolumes removed;
+    private final KeptVolumes kept;
     private final VolumePlugins plugins;
     private final PluginVolumes external;
     private final HostEvents events;
@@ -64,7 +64,8 @@ public final class LocalVolumes {
         this.external = new PluginVolumes(root, plugins);
         this.inventory = new VolumeInventory(root, boot);
         this.removed = new RemovedVolumes(root);
-        this.reporter = new VolumeReporter(root, inventory, removed, slots::containsKey, DataCheck.MAX_LISTED);
+        this.kept = new KeptVolumes(this, clock, inventory.imageContent());
+        this.reporter = new VolumeReporter(root, inventory, removed, kept, slots::containsKey, DataCheck.MAX_LISTED);
         removed.finish();
     }
 
@@ -119,23 +120,13 @@ public final class LocalVolumes {
         try {
             Files.createDirectories(directory, AtomicFiles.mode("rwx-----x"));
             VolumeContent.make(volume.mountpoint());
-            limitNew(volume);
+            SizeLimits.enforceOnNew(volume, directory);
             VolumeFile.write(directory, volume);
             events.volume("create", volume.name());
+            changed(volume);
             return volume;
         } catch (IOException e) {
             throw VolumeFailure.io("could not create volume " + request.name(), e);
-        }
-    }
-
-    private void limitNew(Volume volume) throws IOException {
-        try {
-            SizeLimits.enforce(volume);
-        } catch (VolumeFailure e) {
-            if (VolumeContent.isEmpty(volume.mountpoint())) {
-                FileTrees.delete(VolumeFile.directory(root, volume.name()));
-            }
-            throw e;
         }
     }
 
@@ -160,7 +151,8 @@ public final class LocalVolumes {
             if (options.isPresent()) {
                 mounts.mount(volume, options.get(), () -> unmountUnused(volume));
             }
-            VolumeContent.fill(volume, !volume.options().isEmpty(), filler);
+            // A container that runs would keep a directory that is replaced.
+            VolumeContent.fill(volume, !volume.options().isEmpty() || slot.users.size() > 1, filler);
             events.volume("mount", volume.name());
             return volume;
         }
@@ -214,12 +206,12 @@ public final class LocalVolumes {
         mounts.unmount(volume.get());
         events.volume("unmount", name);
         changed(volume.get());
-        if (removeAnonymous && volume.get().anonymous()) {
+        if (removeAnonymous && (volume.get().anonymous() || kept.isDisposable(volume.get()))) {
             if (volume.get().ofPlugin()) {
                 external.remove(volume.get(), true);
             }
             delete(volume.get());
-            // No other user ever uses this name.
+
             slots.remove(name);
         }
     }
@@ -284,6 +276,7 @@ public final class LocalVolumes {
     /** The next task may be placed at once, and its place depends on the volume's content. */
     private void changed(Volume volume) {
         if (!volume.anonymous()) {
+            inventory.imageContent().doubt(VolumeFile.directory(root, volume.name()));
             reporter.wake();
         }
     }
@@ -309,6 +302,10 @@ public final class LocalVolumes {
 
     public VolumeInventory inventory() {
         return inventory;
+    }
+
+    public KeptVolumes kept() {
+        return kept;
     }
 
     public VolumeReporter reporter() {

@@ -104,4 +104,16 @@ final class SizeLimits {
     private static String run(String program, String... arguments) throws IOException {
         return new Program(program, arguments).answer(TIMEOUT);
     }
+
+    /** Removes the directory of a new volume whose limit cannot be set. */
+    static void enforceOnNew(Volume volume, Path directory) throws IOException {
+        try {
+            enforce(volume);
+        } catch (VolumeFailure e) {
+            if (VolumeContent.isEmpty(volume.mountpoint())) {
+                FileTrees.delete(directory);
+            }
+            throw e;
+        }
+    }
 }

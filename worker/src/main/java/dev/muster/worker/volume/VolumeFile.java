@@ -3,6 +3,7 @@ package dev.muster.worker.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Ids;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.volume.DataCheck;
@@ -94,6 +95,13 @@ final class VolumeFile {
             AtomicFiles.replace(directory.resolve(NAME), content);
             AtomicFiles.sync(directory.resolve(".."));
         }
+    }
+
+    /** Makes an anonymous volume outlast its task. */
+    static void named(Path directory) throws IOException {
+        var root = (ObjectNode) JSON.readTree(Files.readAllBytes(of(directory)));
+        AtomicFiles.replace(
+                of(directory), JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root.put("anonymous", false)));
     }
 
     private static Map<String, String> map(JsonNode node) {

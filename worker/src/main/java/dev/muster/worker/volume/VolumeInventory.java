@@ -18,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class VolumeInventory {
 
     private final Path root;
     private final String boot;
+    private final ImageContent imageContent = new ImageContent();
     /** All volumes are looked at every few seconds, so each one's options are parsed only once. */
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
@@ -48,7 +50,7 @@ public final class VolumeInventory {
     private final Set<String> missed = ConcurrentHashMap.newKeySet();
 
     /** @param id empty if the volume is left out */
-    private record Known(String file, String id) {}
+    private record Known(String file, String id, boolean mounted) {}
 
     VolumeInventory(Path root, String boot) {
         this.root = root;
@@ -65,6 +67,20 @@ public final class VolumeInventory {
         }
         missed.add(name);
         return Optional.of("volume " + name + " " + check.text(hostname, expected, found));
+    }
+
+    ImageContent imageContent() {
+        return imageContent;
+    }
+
+    /** The first of the volumes that are mounted from elsewhere, as of the last look at {@link #all}. */
+    List<String> mounted() {
+        return known.entrySet().stream()
+                .filter(one -> one.getValue().mounted())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .limit(DataCheck.MAX_MOUNTED)
+                .toList();
     }
 
     /** The managers must hear of these, even if the list is cut. */
@@ -99,10 +115,12 @@ public final class VolumeInventory {
         var file = attributes.fileKey() + " " + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS);
         var found = known.get(name);
         if (found == null || !found.file().equals(file)) {
-            boolean stays = VolumeFile.read(directory)
-                    .filter(one -> !one.anonymous() && one.onThisDisk())
-                    .isPresent();
-            found = new Known(file, stays ? VolumeFile.id(Files.readAllBytes(VolumeFile.of(directory))) : "");
+            var named = VolumeFile.read(directory).filter(one -> !one.anonymous());
+            boolean stays = named.filter(Volume::onThisDisk).isPresent();
+            found = new Known(
+                    file,
+                    stays ? VolumeFile.id(Files.readAllBytes(VolumeFile.of(directory))) : "",
+                    named.isPresent() && !stays);
             known.put(name, found);
         }
         return found.id();
@@ -116,7 +134,7 @@ public final class VolumeInventory {
             return Content.EMPTIED;
         }
         if (!Files.notExists(content) && hasFiles(content)) {
-            return Content.FILLED;
+            return imageContent.isUnchanged(directory) ? Content.EMPTY : Content.FILLED;
         }
         return seen.isEmpty() || (Files.exists(content) && seen.get().equals(sighting(directory)))
                 ? Content.EMPTY

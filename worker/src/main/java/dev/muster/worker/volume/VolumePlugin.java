@@ -64,6 +64,21 @@ record VolumePlugin(String name, SocketAddress address, Duration timeout) {
         }
     }
 
+    /** Whether the plugin says that each host has its own volumes. It need not answer this call. */
+    boolean isOfOneHost() {
+        try {
+            return call("VolumeDriver.Capabilities", "telling its scope", Map.of())
+                    .at("/Capabilities/Scope")
+                    .asText()
+                    .equals("local");
+        } catch (VolumeFailure e) {
+            if (e.kind() == VolumeFailure.Kind.INVALID) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     /** Returns where the content is on this host. Not repeatable: a user's mount needs its unmount first. */
     Path mount(String volume, String user) {
         var what = "mounting volume " + volume;

@@ -149,4 +149,9 @@ public final class VolumePlugins implements AutoCloseable {
             throw new VolumeFailure(VolumeFailure.Kind.UNSUPPORTED, "cannot use " + file + ": " + e.getMessage(), e);
         }
     }
+
+    /** Whether the plugin of that name says that each host has its own volumes. */
+    public boolean isOfOneHost(String name) {
+        return driver(name).isOfOneHost();
+    }
 }

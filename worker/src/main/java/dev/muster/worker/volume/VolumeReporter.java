@@ -39,6 +39,14 @@ public final class VolumeReporter {
 
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
+    /** A volume's first file makes the managers refuse some changes, so they must hear of it before a user's next command. */
+    private static final Duration PAUSE_WHILE_EMPTY = Duration.ofMillis(200);
+
+    private static final int MAX_WATCHED = 50;
+
+    /** About every five minutes, a report asks whether unused kept volumes are still needed. */
+    private static final int REPORTS_PER_QUESTION = 100;
+
     /** A look at this many volumes takes about a hundredth of the pause, which grows with their number. */
     private static final int VOLUMES_PER_PAUSE = 2000;
 
@@ -48,6 +56,7 @@ public final class VolumeReporter {
     private final Path root;
     private final VolumeInventory inventory;
     private final RemovedVolumes removed;
+    private final KeptVolumes kept;
     private final Predicate<String> used;
     private final int limit;
     private final AtomicReference<Set<String>> expired = new AtomicReference<>(Set.of());
@@ -60,7 +69,14 @@ public final class VolumeReporter {
     private long reported;
 
     /** @param used whether the volume has been used since the daemon started; such names are the last to be cut */
-    VolumeReporter(Path root, VolumeInventory inventory, RemovedVolumes removed, Predicate<String> used, int limit) {
+    VolumeReporter(
+            Path root,
+            VolumeInventory inventory,
+            RemovedVolumes removed,
+            KeptVolumes kept,
+            Predicate<String> used,
+            int limit) {
+        this.kept = kept;
         this.root = root;
         this.inventory = inventory;
         this.removed = removed;
@@ -139,10 +155,22 @@ public final class VolumeReporter {
         while (true) {
             long served = lock.read(() -> requested);
             int volumes = session.report();
-            try (var _ = lock.hold()) {
-                reported = Math.max(reported, served);
-                lock.signalAll();
-                lock.await(() -> requested != served, PAUSE.multipliedBy(1 + volumes / VOLUMES_PER_PAUSE));
+            lock.update(() -> reported = Math.max(reported, served));
+            pause(served, PAUSE.multipliedBy(1 + volumes / VOLUMES_PER_PAUSE));
+        }
+    }
+
+    private void pause(long served, Duration atMost) throws InterruptedException {
+        var empty = lastFound.values().stream()
+                .filter(one -> one.getContent() == ReportedVolume.Content.EMPTY && used.test(one.getName()))
+                .limit(MAX_WATCHED)
+                .toList();
+        var step = empty.isEmpty() ? atMost : PAUSE_WHILE_EMPTY;
+        for (var left = atMost; left.isPositive(); left = left.minus(step)) {
+            if (lock.await(() -> requested != served, step)
+                    || empty.stream()
+                            .anyMatch(one -> inventory.look(one.getName()).getContent() != one.getContent())) {
+                return;
             }
         }
     }
@@ -152,6 +180,7 @@ public final class VolumeReporter {
         private final Function<VolumeReport, ReportVolumesResponse> managers;
         private final Map<String, ReportedVolume> sent = new HashMap<>();
         private Optional<VolumeListStatus> status = Optional.empty();
+        private long reports;
 
         Session(Function<VolumeReport, ReportVolumesResponse> managers) {
             this.managers = managers;
@@ -169,10 +198,14 @@ public final class VolumeReporter {
                 for (var tombstone : tombstones.values()) {
                     found.put(tombstone.getName(), inventory.look(tombstone.getName()));
                 }
+                if (reports++ % REPORTS_PER_QUESTION == 0) {
+                    report.addAllUnused(kept.unused(found.keySet()));
+                }
                 var sample = addCopies(found);
                 report.addAllDeleted(tombstones.values())
                         .getStatusBuilder()
                         .setCut(found.size() > limit)
+                        .addAllMounted(inventory.mounted())
                         .setFull(LowDisks.isFull(root))
                         .setReadOnly(sample.map(VolumeInventory::isReadOnly)
                                 .orElseGet(() -> Files.isDirectory(root) && !Files.isWritable(root)));
@@ -183,7 +216,8 @@ public final class VolumeReporter {
                 report.getStatusBuilder().setCut(true).setError(String.valueOf(e.getMessage()));
             }
             lastFound = found;
-            if (report.getVolumesCount() + report.getDeletedCount() + report.getExpiredCount() > 0
+            if (report.getVolumesCount() + report.getDeletedCount() + report.getExpiredCount() + report.getUnusedCount()
+                            > 0
                     || !status.equals(Optional.of(report.getStatus()))) {
                 send(report.build(), tombstones.keySet());
             }
@@ -221,6 +255,8 @@ public final class VolumeReporter {
                 answer.getNeededList().forEach(names::remove);
                 unneeded.set(names);
             }
+            var unneededNames = Set.copyOf(answer.getUnneededList());
+            report.getUnusedList().forEach(name -> kept.answered(name, !unneededNames.contains(name)));
             if (answer.getStored()) {
                 everStored = true;
                 status = Optional.of(report.getStatus());

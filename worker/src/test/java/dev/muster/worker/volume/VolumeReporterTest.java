@@ -184,7 +184,8 @@ class VolumeReporterTest {
         for (var name : List.of("aa", "bb", "pgdata")) {
             fill(name);
         }
-        connect(new VolumeReporter(root, volumes.inventory(), new RemovedVolumes(root), "pgdata"::equals, 2));
+        connect(new VolumeReporter(
+                root, volumes.inventory(), new RemovedVolumes(root), volumes.kept(), "pgdata"::equals, 2));
 
         var report = next();
 

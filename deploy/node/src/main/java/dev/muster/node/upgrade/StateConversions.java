@@ -14,7 +14,8 @@ public final class StateConversions {
             new FollowedHashes(),
             new MissingReasons(),
             new NotificationForms(),
-            new ByteOrderMarks());
+            new ByteOrderMarks(),
+            new SeveralReplicas());
 
     private StateConversions() {}
 }

@@ -6,7 +6,6 @@ import dev.muster.api.Service;
 import dev.muster.api.Stopped;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.service.Replicas;
-import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -43,6 +42,7 @@ public final class Consequences {
         all.addAll(new CopyConsequences(before, after, changes).list());
         all.addAll(PortConsequences.of(changes));
         for (var change : changes) {
+            all.addAll(new SecondWriters(before, after, change).list());
             all.addAll(new RouteConsequences(before.routes(), after, change).list());
             if (change.removes()) {
                 all.add(change.loss(
@@ -51,10 +51,8 @@ public final class Consequences {
             lostMajority(change).ifPresent(all::add);
             withoutPlace(before, change).ifPresent(all::add);
             TaskTurnovers.of(before, change.removes() ? removed(change.before()) : change.after())
-                    .ifPresent(tasks -> {
-                        all.add(change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks)));
-                        lostFiles(before, change, tasks).ifPresent(all::add);
-                    });
+                    .ifPresent(tasks -> all.add(
+                            change.note(Consequence.Type.TASKS, change.name(), change.name() + ": " + text(tasks))));
         }
         all.sort(LOSSES_FIRST);
         var said = new HashSet<String>();
@@ -139,25 +137,6 @@ public final class Consequences {
                 change.name() + ": " + Words.count(waiting, "task", "tasks")
                         + " cannot start until there are more usable nodes, because max_replicas_per_node is "
                         + limit));
-    }
-
-    /** Replicas cannot rely on files that each has alone, but a single task may be a database. */
-    private static Optional<Consequence> lostFiles(ClusterState before, ServiceChange change, TaskTurnover tasks) {
-        var spec = change.before().getSpec();
-        if (tasks.getReplacedTotal() + tasks.getStopped() == 0
-                || !Replicas.isReplicated(spec)
-                || Replicas.of(spec) != 1) {
-            return Optional.empty();
-        }
-        return before.tasksByService(change.id()).stream()
-                .filter(TaskStates::runs)
-                .map(task -> task.getStatus().getContainer().getAnonymousVolumesList())
-                .filter(paths -> !paths.isEmpty())
-                .findFirst()
-                .map(paths -> change.loss(
-                        Consequence.Type.FILES_LOST,
-                        change.name(),
-                        change.name() + " loses its files in " + Words.list(paths) + ", where it has no named volume"));
     }
 
     private static String text(TaskTurnover tasks) {

@@ -1,14 +1,11 @@
 package dev.muster.manager.consequence;
 
 import dev.muster.api.Consequence;
-import dev.muster.api.Kind;
-import dev.muster.api.Names;
 import dev.muster.api.Service;
-import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
-import dev.muster.api.image.ImageReference;
-import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.container.SwarmMarks;
 import dev.muster.api.service.Replicas;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.DeletedVolumes;
@@ -16,8 +13,6 @@ import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.object.ObjectKey;
-import dev.muster.manager.state.query.StackDeploys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +25,6 @@ final class MountConsequences {
     private final ClusterState before;
     private final ClusterState after;
     private final List<ServiceChange> changes;
-    private final List<ServiceChange> created;
 
     /** What the created services mount. */
     private final Set<String> takenOver;
@@ -39,8 +33,8 @@ final class MountConsequences {
         this.before = before;
         this.after = after;
         this.changes = changes;
-        this.created = changes.stream().filter(ServiceChange::creates).toList();
-        this.takenOver = created.stream()
+        this.takenOver = changes.stream()
+                .filter(ServiceChange::creates)
                 .flatMap(change -> Mounted.by(change.after()).stream())
                 .map(Mounted::name)
                 .collect(Collectors.toSet());
@@ -55,7 +49,7 @@ final class MountConsequences {
                 (change.removes() ? removed(change, old) : updated(change, old, now)).ifPresent(found::add);
             }
             scaledAway(change, now).forEach(found::add);
-            renamedInTwoChanges(change).forEach(found::add);
+
             if (!change.removes() && !change.after().hasStopped()) {
                 empty(change).forEach(found::add);
             }
@@ -65,7 +59,11 @@ final class MountConsequences {
 
     private Optional<Consequence> updated(ServiceChange change, Mounted old, List<Mounted> all) {
         var now = all.stream().filter(old::isReplacedBy).findFirst();
-        if (now.isPresent() && old.isRedefinedBy(now.get()) && !undoesFailedUpdate(change, now.get())) {
+        boolean sameData = now.filter(old::hasSameDataAs).isPresent();
+        if (now.isPresent()
+                && old.isRedefinedBy(now.get())
+                && !undoesFailedUpdate(change, now.get())
+                && (sameData || !OwnedData.has(before, change.before(), old))) {
             return Optional.of(
                     change.loss(
                             Consequence.Type.LESS_PROTECTED,
@@ -73,8 +71,11 @@ final class MountConsequences {
                             change.name() + " gets other options for " + old.name()
                                     + ", so it cannot start on a node that has the volume with the earlier ones. Give it a new name"));
         }
-        if (now.isPresent() && now.get().data().equals(old.data())) {
-            if (!HomeVolumes.staysWhereItIs(old.mount()) || !mayStartEmpty(now.get())) {
+        if (now.isPresent()
+                && now.get().data().equals(old.data())
+                && (sameData || !OwnedData.has(before, change.before(), old))) {
+            if (!HomeVolumes.staysWhereItIs(old.mount())
+                    || !ServiceMounts.mayStartEmpty(now.get().mount())) {
                 return Optional.empty();
             }
             var text = change.name() + " may start on another node, where " + old.name() + " is empty";
@@ -87,7 +88,9 @@ final class MountConsequences {
                     ? Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
                     : Optional.empty();
         }
-        boolean matters = old.isVolume() || old.holdsData() || now.isPresent();
+        boolean matters = ServiceMounts.isKept(old.mount())
+                ? UnseenLosses.hasData(before, old.name())
+                : old.isVolume() || old.holdsData() || now.isPresent();
         return matters ? Optional.of(otherData(change, old, now)) : Optional.empty();
     }
 
@@ -102,27 +105,23 @@ final class MountConsequences {
                         .contains(now.mount());
     }
 
-    private static boolean mayStartEmpty(Mounted mounted) {
-        return VolumeLabels.MAY_START_EMPTY
-                .of(mounted.mount().getVolume().getLabelsMap())
-                .orElse(false);
-    }
-
     private Consequence otherData(ServiceChange change, Mounted old, Optional<Mounted> now) {
-        var start = now.map(other ->
-                        (other.isVolume() ? "on another volume (" : "on another directory (") + other.data() + ")")
+        var start = now.map(other -> other.data().equals(old.data())
+                        ? "on another driver or device"
+                        : (other.isVolume() ? "on another volume (" : "on another directory (") + other.data() + ")")
                 .orElse("without a volume");
         var text = change.name() + " starts " + start + " at " + old.mount().getTarget()
                 + ", and no longer sees the data in " + old.data()
                 + now.flatMap(other -> lostHome(other.name())).orElse("");
-        return otherData(change, old, text);
-    }
-
-    private static Consequence otherData(ServiceChange change, Mounted old, String text) {
-        return change.loss(Consequence.Type.OTHER_DATA, old.name(), text).toBuilder()
+        var loss = change.loss(Consequence.Type.OTHER_DATA, old.name(), text).toBuilder()
                 .setMount(old.place())
                 .setUnmanaged(old.isUnmanaged())
                 .build();
+        var way = ServiceMounts.isKept(old.mount())
+                ? "To keep the data, use "
+                        + SwarmMarks.stackFileLines(old.name(), old.mount().getTarget())
+                : "To keep the data, mount " + old.data() + " at " + old.mount().getTarget() + " as before";
+        return OwnedData.has(before, change.before(), old) ? change.refused(loss, way) : loss;
     }
 
     private Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {
@@ -149,49 +148,6 @@ final class MountConsequences {
         return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text));
     }
 
-    /** Docker's client creates and removes in separate calls, in either order. */
-    private Stream<Consequence> renamedInTwoChanges(ServiceChange change) {
-        if (change.creates() && !takenOver.isEmpty()) {
-            return before.services().values().stream()
-                    .filter(Service::getPendingDelete)
-                    .flatMap(old -> leftBehind(old, change.after()));
-        }
-        if (!change.removes() || Mounted.by(change.before()).isEmpty()) {
-            return Stream.empty();
-        }
-        var since = Timestamps.instant(change.before().getMeta().getCreatedAt());
-        return before.services().values().stream()
-                .filter(other ->
-                        Timestamps.instant(other.getMeta().getCreatedAt()).isAfter(since))
-                .flatMap(other -> after.service(other.getId()).stream())
-                .filter(other -> !other.getPendingDelete())
-                .flatMap(other -> leftBehind(change.before(), other));
-    }
-
-    /** A newer service of the same stack and image, with other data at the same place, may be the old one renamed. */
-    private Stream<Consequence> leftBehind(Service old, Service next) {
-        if (!StackDeploys.stackOf(old).equals(StackDeploys.stackOf(next))
-                || !program(old).equals(program(next))) {
-            return Stream.empty();
-        }
-        var mounts = Mounted.by(next);
-        return Mounted.by(old).stream()
-                .filter(data -> data.holdsData()
-                        && mounts.stream().anyMatch(data::isReplacedBy)
-                        && mounts.stream().map(Mounted::name).noneMatch(data.name()::equals)
-                        && after.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).values().stream()
-                                .allMatch(Service::getPendingDelete))
-                .map(data -> otherData(
-                        new ServiceChange(next.getId(), old, next),
-                        data,
-                        data.data() + " is left behind: " + Names.of(old) + " is removed, and " + Names.of(next)
-                                + " has other data at " + data.mount().getTarget()));
-    }
-
-    private static String program(Service service) {
-        return ImageReference.nameOf(service.getSpec().getTask().getContainer().getImage());
-    }
-
     private Optional<String> lostHome(String name) {
         return Optional.ofNullable(before.volumes().get(name))
                 .filter(volume ->
@@ -200,19 +156,14 @@ final class MountConsequences {
                         + ", is down or removed");
     }
 
-    /** A new service of the same stack, with other data at the same place, counts as this one under a new name. */
     private Optional<Consequence> removed(ServiceChange change, Mounted old) {
-        if (!old.isVolume() || takenOver.contains(old.name())) {
-            return Optional.empty();
+        if (ServiceMounts.isKept(old.mount())) {
+            var text = "the files of " + change.name() + " in " + old.mount().getTarget()
+                    + " stay for a week, in volume " + old.name();
+            return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
+                    .filter(_ -> UnseenLosses.hasData(before, old.name()));
         }
-        return created.stream()
-                .filter(other -> !old.mount().getReadOnly()
-                        && StackDeploys.stackOf(other.after()).equals(StackDeploys.stackOf(change.before())))
-                .flatMap(other -> Mounted.by(other.after()).stream()
-                        .filter(old::isReplacedBy)
-                        .map(now -> otherData(other, old, Optional.of(now))))
-                .findFirst()
-                .or(() -> unused(change, old));
+        return !old.isVolume() || takenOver.contains(old.name()) ? Optional.empty() : unused(change, old);
     }
 
     private Stream<Consequence> empty(ServiceChange change) {
@@ -232,6 +183,11 @@ final class MountConsequences {
                         advice.volume().getName(),
                         change.name() + " starts without the data of "
                                 + advice.volume().getName() + ", which " + advice.cause()));
-        return Stream.concat(deleted, givenUp);
+        return Stream.concat(deleted, givenUp)
+                .map(loss -> Mounted.by(service).stream()
+                                .anyMatch(one ->
+                                        one.name().equals(loss.getObject()) && ServiceMounts.mayStartEmpty(one.mount()))
+                        ? loss
+                        : change.refused(loss, "Bring its data back first: see `muster volume status`"));
     }
 }

@@ -5,7 +5,9 @@ import dev.muster.api.Service;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.List;
 import java.util.Set;
@@ -31,16 +33,13 @@ record Mounted(String name, long slot, Mount mount) {
     static List<Mounted> by(Service service, long slots) {
         var revision = SpecChange.revision(service);
         boolean global = Replicas.isGlobal(service.getSpec());
-        return revision.getTask().getContainer().getMountsList().stream()
+        return ServiceMounts.of(revision).stream()
                 .filter(mount -> WITH_DATA.contains(mount.getType())
                         && !mount.getSource().isEmpty())
                 .flatMap(mount -> LongStream.rangeClosed(1, mount.getSource().contains("{{") ? slots : 1)
                         .map(slot -> global ? 0 : slot)
                         .mapToObj(slot -> new Mounted(
-                                HomeVolumes.name(revision, mount.getSource(), slot)
-                                        .orElse(mount.getSource()),
-                                slot,
-                                mount)))
+                                DataMount.name(revision, mount, slot).orElse(mount.getSource()), slot, mount)))
                 .toList();
     }
 
@@ -82,6 +81,18 @@ record Mounted(String name, long slot, Mount mount) {
                 && was.getOptionsCount() > 0
                 && now.getOptionsCount() > 0
                 && !was.getOptionsMap().equals(now.getOptionsMap());
+    }
+
+    /** Whether the other has the same files, if it is on the same node. */
+    boolean hasSameDataAs(Mounted other) {
+        return data().equals(other.data()) && storage().equals(other.storage());
+    }
+
+    private List<String> storage() {
+        var driver = mount.getVolume().getDriver();
+        return MountRules.isLocal(driver.getName())
+                ? List.of("", driver.getOptionsOrDefault("device", ""))
+                : List.of(driver.getName().replaceFirst(":latest$", ""));
     }
 
     /** With the subpath. */

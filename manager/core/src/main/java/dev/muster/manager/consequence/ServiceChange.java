@@ -3,6 +3,7 @@ package dev.muster.manager.consequence;
 import dev.muster.api.Consequence;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 
@@ -40,6 +41,17 @@ record ServiceChange(String id, Service before, Service after) {
 
     Consequence loss(Consequence.Type type, String object, String text) {
         return note(type, object, text).toBuilder().setLoss(true).build();
+    }
+
+    /**
+     * The loss as one that the request has to accept, unless a label does.
+     *
+     * @param way how to avoid it, as a sentence without its full stop
+     */
+    Consequence refused(Consequence loss, String way) {
+        return VolumeLabels.accepts(after.getSpec(), loss.getObject())
+                ? loss
+                : loss.toBuilder().setAccept(loss.getObject()).setAdvice(way).build();
     }
 
     /** A consequence that takes nothing away. */

@@ -23,6 +23,7 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FailureHistory;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -124,7 +125,8 @@ final class PlacementPass {
     }
 
     private void confirm(TaskGroup group) {
-        var filters = NodeFilter.ofPreassigned(state, group, addresses, clusterVolumes);
+        var filters = new ArrayList<>(NodeFilter.ofPreassigned(state, group, addresses, clusterVolumes));
+        ExistingVolumes.filter(state, group).ifPresent(filters::add);
         for (var task : group.tasks()) {
             if (full()) {
                 return;
@@ -155,7 +157,7 @@ final class PlacementPass {
             if (obstacle.isPresent()) {
                 explain(List.of(task), obstacle.get());
             } else if (waitedFor.isEmpty()) {
-                (homes.restriction().isPresent() ? restricted : free).add(homes);
+                (homes.needsOwnFilters() ? restricted : free).add(homes);
             } else {
                 // In a group of its own, or it could take the place that is kept for another slot.
                 bringHome(new TaskGroup(group.revision(), List.of(task)), task, homes, waitedFor);
@@ -228,7 +230,12 @@ final class PlacementPass {
     private Optional<Candidate> atHome(
             VolumeHomes homes, SpreadTree tree, TaskGroup group, List<NodeFilter> filters, Optional<Task> former) {
         Predicate<Candidate> fits = home -> passes(filters, home, former.filter(before -> isOn(before, home)));
-        var awaited = homes.mayGetData().flatMap(home -> candidates.of(home.getId()));
+        var awaited = homes.mayGetData()
+                .map(Node::getId)
+                .or(() -> state.service(group.serviceId())
+                        .flatMap(service -> DataPlaces.preferredNode(
+                                state, service, homes.task().getSlot())))
+                .flatMap(candidates::of);
         if (awaited.isPresent() && fits.test(awaited.get())) {
             return awaited;
         }

@@ -1,7 +1,9 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.label.PlacementLabels;
@@ -10,6 +12,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.dependency.Dependencies;
 import dev.muster.manager.service.fit.TaskGroup;
+import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
@@ -83,7 +86,7 @@ public final class SchedulerReconciler implements ControlLoop {
 
     /** Whether a task of the group replaces one that had devices or local data. */
     private static boolean hasLittleChoice(TaskGroup group) {
-        return (group.reservesDevices() || HomeVolumes.hasLocal(group.revision().getTask()))
+        return (group.reservesDevices() || HomeVolumes.hasLocal(group.revision()))
                 && group.tasks().stream().anyMatch(Task::getResumes);
     }
 
@@ -130,8 +133,18 @@ public final class SchedulerReconciler implements ControlLoop {
         if (Stream.of(Kind.KIND_VOLUME, Kind.KIND_REPORTED_VOLUME, Kind.KIND_SERVICE)
                 .anyMatch(touched::touches)) {
             state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
-                if (HomeVolumes.hasLocal(
-                        state.revision(tasks.firstEntry().getValue()).getTask())) {
+                if (HomeVolumes.hasLocal(state.revision(tasks.firstEntry().getValue()))) {
+                    groups.computeIfAbsent(revisionId, _ -> group(state, tasks));
+                }
+            });
+        }
+        if (touched.touches(Kind.KIND_DATA_PLACE) || !touched.disturbedNodes().isEmpty()) {
+            // The end of a writer on one node frees shared data for any other.
+            state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
+                var first = tasks.firstEntry().getValue();
+                if (Explained.of(first).is(Code.VOLUME_HELD)
+                        || (touched.touches(Kind.KIND_DATA_PLACE)
+                                && !DataMount.of(state, first).isEmpty())) {
                     groups.computeIfAbsent(revisionId, _ -> group(state, tasks));
                 }
             });

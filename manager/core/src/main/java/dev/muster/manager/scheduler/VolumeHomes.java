@@ -1,5 +1,6 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.DataPlace;
 import dev.muster.api.Explained;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -18,6 +19,7 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.RecordedHome;
@@ -56,6 +58,7 @@ final class VolumeHomes {
 
     private final RecordedHome recorded;
     private final Optional<NumberedHome> numbered;
+    private final Optional<DataPlace> place;
 
     VolumeHomes(ClusterState state, TaskGroup group, Task task) {
         this.state = state;
@@ -73,6 +76,8 @@ final class VolumeHomes {
                 : RecordedHome.of(
                         state, task, exclusive, last().map(Task::getNodeId).orElse(""));
         this.numbered = NumberedHome.of(state, task, exclusive);
+        this.place =
+                state.service(group.serviceId()).flatMap(service -> DataPlaces.local(state, service, task.getSlot()));
     }
 
     Task task() {
@@ -86,7 +91,16 @@ final class VolumeHomes {
 
     /** Why the task has to wait, whatever the nodes are like. */
     Optional<Explained> obstacle() {
-        return recorded.obstacle().or(() -> Fences.obstacle(state, task));
+        return recorded.obstacle()
+                .or(() -> place.flatMap(one -> DataPlaces.obstacle(state, one, group.revision())))
+                .or(() -> Fences.obstacle(state, task));
+    }
+
+    /** Whether nodes that suit other tasks of its group may not suit this one. */
+    boolean needsOwnFilters() {
+        return place.isPresent()
+                || ExistingVolumes.dependOnSlot(group)
+                || restriction().isPresent();
     }
 
     /** The nodes that have the task's volumes; the task waits for one of them. Empty if it can start anywhere. */
@@ -118,7 +132,8 @@ final class VolumeHomes {
     /** The filters for tasks that have no home yet. Their volumes could not be made on a read-only disk. */
     static List<NodeFilter> forNewVolumes(ClusterState state, TaskGroup group, List<NodeFilter> filters) {
         var all = new ArrayList<>(filters);
-        if (HomeVolumes.hasLocal(group.revision().getTask())) {
+        ExistingVolumes.filter(state, group).ifPresent(all::add);
+        if (HomeVolumes.hasLocal(group.revision())) {
             all.add(new NodeFilter(
                     Code.NODES_UNSUITABLE,
                     (candidate, _) -> !candidate.node().getVolumeList().getReadOnly(),

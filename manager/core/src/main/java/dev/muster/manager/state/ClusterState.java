@@ -7,6 +7,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.DataPlace;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -240,6 +241,10 @@ public final class ClusterState {
 
     public SortedMap<String, Volume> volumes() {
         return table(Kind.KIND_VOLUME);
+    }
+
+    public SortedMap<String, DataPlace> dataPlaces() {
+        return table(Kind.KIND_DATA_PLACE);
     }
 
     public SortedMap<String, StorageOperation> operations() {

@@ -124,6 +124,7 @@ final class ReferenceRules {
                     KIND_CLUSTER,
                     KIND_VOLUME,
                     KIND_REPORTED_VOLUME,
+                    KIND_DATA_PLACE,
                     KIND_AUDIT,
                     KIND_USER,
                     KIND_STACK,

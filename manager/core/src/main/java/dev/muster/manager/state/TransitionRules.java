@@ -42,7 +42,7 @@ final class TransitionRules {
     static @Nullable String onUpdate(Message before, Message after) {
         return switch (after) {
             case Task task -> task((Task) before, task);
-            case ServiceRevision _ -> "a revision never changes";
+            case ServiceRevision revision -> revision((ServiceRevision) before, revision);
             case AuditEntry _ -> "an audit entry never changes";
             case Service service ->
                 ((Service) before).getPendingDelete() && !service.getPendingDelete()
@@ -55,6 +55,17 @@ final class TransitionRules {
             case Cluster cluster -> cluster((Cluster) before, cluster);
             default -> null;
         };
+    }
+
+    private static @Nullable String revision(ServiceRevision before, ServiceRevision after) {
+        var learned = before.toBuilder()
+                .setMeta(after.getMeta())
+                .clearKeptVolumes()
+                .addAllKeptVolumes(after.getKeptVolumesList());
+        return before.getKeptVolumesList().equals(after.getKeptVolumesList())
+                        || !learned.build().equals(after)
+                ? "a revision never changes"
+                : null;
     }
 
     private static @Nullable String task(Task before, Task after) {

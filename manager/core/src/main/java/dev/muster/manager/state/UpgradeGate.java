@@ -9,6 +9,7 @@ import dev.muster.api.JoinRaftRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.StoredObject;
+import dev.muster.api.label.VolumeLabels;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,10 @@ public final class UpgradeGate {
 
     /** Lists all that this version stores and the last release does not know. Each release empties the list. */
     private static boolean isNew(StoredObject object) {
-        return object.getCluster().getConvertedLevel() > 0;
+        return object.getCluster().getConvertedLevel() > 0
+                || object.hasDataPlace()
+                || object.getService().getKeptVolumesCount() > 0
+                || VolumeLabels.allowsAny(object.getService().getSpec());
     }
 
     /** Whether the change set belongs to the upgrade itself, which nothing must hold back. */

@@ -10,6 +10,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.container.MountRules;
 import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
@@ -234,7 +235,7 @@ public final class BackupStatus {
             }
             var revision =
                     state.revision(service.getId(), service.getRevision()).orElse(ServiceRevision.getDefaultInstance());
-            for (var mount : revision.getTask().getContainer().getMountsList()) {
+            for (var mount : ServiceMounts.of(revision)) {
                 var name = mount.getSource().isEmpty() ? mount.getTarget() : mount.getSource();
                 uncopied(revision, mount)
                         .ifPresent(note -> rows.computeIfAbsent(

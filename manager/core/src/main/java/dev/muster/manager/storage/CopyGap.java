@@ -6,6 +6,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.text.ShownText;
 import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.volume.HomeVolumes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +51,7 @@ public record CopyGap(String volume, String service, String directory, Kind kind
 
     /** @param tasks only their nodes know the image's volumes */
     static List<CopyGap> of(ServiceSpec spec, ServiceRevision revision, long slot, Collection<Task> tasks) {
-        var mounts = revision.getTask().getContainer().getMountsList();
+        var mounts = ServiceMounts.of(revision);
         var single = HomeVolumes.exclusive(spec, revision, slot);
         var gaps = new ArrayList<CopyGap>();
         BiConsumer<String, Function<String, Optional<Kind>>> add = (directory, kind) -> outer(revision, slot, directory)
@@ -78,7 +79,7 @@ public record CopyGap(String volume, String service, String directory, Kind kind
     /** The local volumes that are mounted inside one, at any depth, and are copied with it. */
     public static List<String> nested(VolumeGroup group, String volume) {
         return group.uses().stream()
-                .flatMap(use -> use.revision().getTask().getContainer().getMountsList().stream()
+                .flatMap(use -> ServiceMounts.of(use.revision()).stream()
                         .filter(mount -> HomeVolumes.staysWhereItIs(mount) && isInside(use, mount.getTarget(), volume))
                         .flatMap(mount -> HomeVolumes.name(use.revision(), mount.getSource(), use.slot()).stream()))
                 .filter(name -> !name.equals(volume))
@@ -88,13 +89,13 @@ public record CopyGap(String volume, String service, String directory, Kind kind
 
     private static boolean isInside(VolumeGroup.Use use, String directory, String volume) {
         return outer(use.revision(), use.slot(), directory).equals(Optional.of(volume))
-                || NestedMounts.around(use.revision().getTask().getContainer().getMountsList(), directory)
+                || NestedMounts.around(ServiceMounts.of(use.revision()), directory)
                         .filter(outer -> isInside(use, outer.getTarget(), volume))
                         .isPresent();
     }
 
     private static Optional<String> outer(ServiceRevision revision, long slot, String directory) {
-        return NestedMounts.around(revision.getTask().getContainer().getMountsList(), directory)
+        return NestedMounts.around(ServiceMounts.of(revision), directory)
                 .filter(HomeVolumes::isLocal)
                 .flatMap(outer -> HomeVolumes.name(revision, outer.getSource(), slot));
     }

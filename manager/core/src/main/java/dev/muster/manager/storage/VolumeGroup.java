@@ -68,8 +68,7 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
     public static Map<String, List<Use>> uses(ClusterState state) {
         var uses = new TreeMap<String, List<Use>>();
         for (var service : state.services().values()) {
-            if (service.getPendingDelete()
-                    || !HomeVolumes.hasLocal(service.getSpec().getTask())) {
+            if (service.getPendingDelete() || !HomeVolumes.hasLocal(service)) {
                 continue;
             }
             var revision =

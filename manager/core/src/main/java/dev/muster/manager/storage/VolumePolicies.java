@@ -14,6 +14,7 @@ import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.text.SyntaxFailure;
 import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.service.volume.HomeVolumes;
@@ -120,7 +121,7 @@ public final class VolumePolicies {
     /** A stored revision may have a label that is wrong. Such a label asks for nothing. */
     public static Map<String, VolumePolicy> bySource(ServiceRevision revision) {
         var policies = new LinkedHashMap<String, VolumePolicy>();
-        var mounts = revision.getTask().getContainer().getMountsList();
+        var mounts = ServiceMounts.of(revision);
         for (var own : mounts) {
             var mount = withInherited(mounts, own);
             if (isLabelled(mount) && problem(mount).isEmpty()) {

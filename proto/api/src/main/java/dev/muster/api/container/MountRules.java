@@ -59,7 +59,22 @@ public final class MountRules {
     public static final Pattern TEMPORARY = Pattern.compile(
             "(/tmp|/run|/dev|/var/(tmp|run|cache|log|lock)|.*/(__pycache__|[.]cache|[.]npm))(/.*)?|.*([.]pid|[.]log|[.]lock|_history)");
 
+    private static final Pattern SYSTEM = Pattern.compile(
+            "/+(|etc|usr|tmp|var/lib/docker)/*|/.*[.]sock(et)?"
+                    + "|/+(proc|sys|dev|boot|run|var/(run|log|lib/docker/containers)|(usr/)?(s?bin|lib/modules)|usr/share/zoneinfo"
+                    + "|etc/(localtime|timezone|hosts|hostname|resolv[.]conf|machine-id|os-release|passwd|group|ssl/certs))(/.*)?");
+
+    /** FUSE names its types {@code fuse.NAME}. Any other type may be a disk of one host, so it counts as that. */
+    private static final Pattern NETWORK_FILE_SYSTEM =
+            Pattern.compile("(fuse[.])?(nfs4?|cifs|smb3|smbfs|ceph(-fuse)?|glusterfs|lustre"
+                    + "|gfs2|ocfs2|gpfs|beegfs|afs|davfs|sshfs|rclone|s3fs|gcsfuse|juicefs|seaweedfs|mfs|quobyte)");
+
     private MountRules() {}
+
+    /** Whether several hosts can mount a file system of this type. */
+    public static boolean isNetworkFileSystem(String type) {
+        return NETWORK_FILE_SYSTEM.matcher(type).matches();
+    }
 
     /** Checks the name and the driver options of a named volume. */
     public static Optional<String> problemOfVolume(String name, String driver, Map<String, String> driverOptions) {
@@ -217,6 +232,6 @@ public final class MountRules {
 
     /** Whether it is a path of the host in which no program keeps its data. */
     public static boolean isOfSystem(String source) {
-        return source.matches("/+(proc|sys|dev|run|var/run|etc/localtime|etc/timezone)(/.*)?|/.*[.]sock(et)?");
+        return SYSTEM.matcher(source).matches();
     }
 }

@@ -55,7 +55,11 @@ public enum LabelPlace {
 
     private boolean has(String key) {
         return labels().stream().anyMatch(label -> label.key().equals(key))
-                || (this == SERVICE && RouteLabels.isKey(key));
+                || (this == SERVICE
+                        && (RouteLabels.isKey(key)
+                                || VolumeLabels.ALLOWANCES.stream()
+                                        .map(Label::key)
+                                        .anyMatch(key::equals)));
     }
 
     /** The owner is named as in "service web". */

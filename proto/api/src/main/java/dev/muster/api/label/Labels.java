@@ -26,6 +26,8 @@ public final class Labels {
             VolumeLabels.STANDBY,
             FailoverLabel.LABEL,
             VolumeLabels.MAY_START_EMPTY,
+            VolumeLabels.WRITERS,
+            VolumeLabels.ACCEPT,
             IngressLabel.LABEL);
 
     private Labels() {}
@@ -33,7 +35,8 @@ public final class Labels {
     /** What is wrong with the labels of a service and of its volumes. {@link RouteLabels} checks the routes. */
     public static Stream<String> problems(ServiceSpec service) {
         return Stream.concat(
-                ofServices().flatMap(label -> label.problem(service).stream()),
+                Stream.concat(ofServices(), VolumeLabels.ALLOWANCES.stream())
+                        .flatMap(label -> label.problem(service).stream()),
                 service.getTask().getContainer().getMountsList().stream()
                         .flatMap(mount -> LabelPlace.MOUNT
                                 .problem(mount.getVolume().getLabelsMap())

@@ -2,11 +2,14 @@ package dev.muster.api.label;
 
 import static dev.muster.api.label.LabelPlace.MOUNT;
 
+import dev.muster.api.Mount;
+import dev.muster.api.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The labels that have an effect on the volume of a service's mount. */
@@ -52,6 +55,29 @@ public final class VolumeLabels {
             .titled(LabelTopic.BACKUPS, "May start empty")
             .withDefault("false");
 
+    public static final Label<String> WRITERS = new Label<>(
+                    "muster.writers",
+                    MOUNT,
+                    ValueType.choice("one", "several"),
+                    "Whether several tasks may write to the data. On a service, it applies to all mounts",
+                    "several")
+            .titled(LabelTopic.BACKUPS, "Writers")
+            .withDefault("one");
+
+    public static final Label<List<String>> ACCEPT = new Label<>(
+                    "muster.accept",
+                    MOUNT,
+                    ValueType.text("names of volumes or host directories, with commas between them", "[^,]+(,[^,]+)*+")
+                            .map(text -> Stream.of(text.split(",", -1))
+                                    .map(String::strip)
+                                    .toList()),
+                    "Like --accept, for pipelines and Docker's client. It can also be set on the service",
+                    "shop_old-data")
+            .titled(LabelTopic.BACKUPS, "Accept leaving");
+
+    /** These allow what is refused otherwise. Only managers read them. A bind mount has no labels, so a service can have them too. */
+    public static final List<Label<?>> ALLOWANCES = List.of(WRITERS, ACCEPT);
+
     public static final Label<String> BEFORE = new Label<>(
                     "muster.backup.before",
                     LabelPlace.SERVICE,
@@ -64,6 +90,32 @@ public final class VolumeLabels {
     public static final List<String> POLICY = List.of(BACKUP.key(), KEEP.key(), MODE.key(), STANDBY.key());
 
     private VolumeLabels() {}
+
+    /** Whether the service, or its volume with this source, is labeled for several writers. */
+    public static boolean allowsSeveralWriters(ServiceSpec spec, String source) {
+        return labels(spec, mount -> mount.getSource().equals(source))
+                .anyMatch(labels -> WRITERS.of(labels).orElse("").equals("several"));
+    }
+
+    /** Whether the service or one of its volumes accepts the name. */
+    public static boolean accepts(ServiceSpec spec, String name) {
+        return labels(spec, _ -> true)
+                .anyMatch(labels -> ACCEPT.of(labels).orElse(List.of()).contains(name));
+    }
+
+    /** Whether the service or one of its volumes has one of the {@link #ALLOWANCES}. */
+    public static boolean allowsAny(ServiceSpec spec) {
+        return labels(spec, _ -> true)
+                .anyMatch(labels -> ALLOWANCES.stream().map(Label::key).anyMatch(labels::containsKey));
+    }
+
+    private static Stream<Map<String, String>> labels(ServiceSpec spec, Predicate<Mount> mounts) {
+        return Stream.concat(
+                Stream.of(spec.getAnnotations().getLabelsMap()),
+                spec.getTask().getContainer().getMountsList().stream()
+                        .filter(mounts)
+                        .map(mount -> mount.getVolume().getLabelsMap()));
+    }
 
     private static ValueType<Map<String, Integer>> counts(String... periods) {
         var all = Stream.of(periods)

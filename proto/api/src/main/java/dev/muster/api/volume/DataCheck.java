@@ -21,6 +21,9 @@ public enum DataCheck {
     /** The most names in the report of one node. */
     public static final int MAX_LISTED = 20_000;
 
+    /** The most names of volumes that are mounted from elsewhere in that report. They are part of the node. */
+    public static final int MAX_MOUNTED = 200;
+
     /** Begins the id of a volume that was made without one. */
     public static final String DERIVED_ID = "t-";
 

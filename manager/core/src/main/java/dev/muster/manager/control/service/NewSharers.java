@@ -8,7 +8,6 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
-import dev.muster.api.UpdateConfig;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.control.request.ControlFailure;
@@ -48,9 +47,7 @@ public final class NewSharers {
 
         public String warning() {
             return "service " + Names.of(spec) + " now shares volume " + own.getSource() + " with " + Names.of(other)
-                    + (own.getReadOnly() || theirs.getReadOnly()
-                            ? ""
-                            : ", and both write to it at the same time: this corrupts a database");
+                    + (own.getReadOnly() || theirs.getReadOnly() ? "" : ", and both write to it");
         }
     }
 
@@ -80,10 +77,8 @@ public final class NewSharers {
 
     /** For a change of one service. */
     static List<String> warnings(ClusterState state, ServiceSpec spec) {
-        return Stream.concat(
-                        of(state, spec, other -> Optional.of(other.getSpec())).stream()
-                                .map(Sharer::warning),
-                        startFirst(state, spec).stream())
+        return of(state, spec, other -> Optional.of(other.getSpec())).stream()
+                .map(Sharer::warning)
                 .distinct()
                 .toList();
     }
@@ -105,29 +100,6 @@ public final class NewSharers {
                 throw sharer.refusal("Deploy with --prune, or remove " + Names.of(sharer.other()) + " first");
             }
         }
-    }
-
-    /** The old and the new task of a service that begins to start first are sharers too. */
-    public static Optional<String> startFirst(ClusterState state, ServiceSpec spec) {
-        var before = state.serviceNamed(Names.of(spec))
-                .map(service -> overlapping(service.getSpec()))
-                .orElse(List.of());
-        return overlapping(spec).stream()
-                .filter(volume -> !before.contains(volume))
-                .findFirst()
-                .map(volume -> "with the order start-first, two tasks of service " + Names.of(spec)
-                        + " write to volume " + volume + " during each update: a database needs stop-first");
-    }
-
-    private static List<String> overlapping(ServiceSpec spec) {
-        if (spec.getUpdate().getOrder() != UpdateConfig.Order.START_FIRST) {
-            return List.of();
-        }
-        return spec.getTask().getContainer().getMountsList().stream()
-                .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
-                .flatMap(mount -> volume(spec, mount).stream())
-                .filter(HomeVolumes.exclusive(spec, revision(spec), 1)::contains)
-                .toList();
     }
 
     private static List<Object> work(ServiceSpec spec) {

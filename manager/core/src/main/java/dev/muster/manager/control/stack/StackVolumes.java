@@ -75,7 +75,6 @@ final class StackVolumes {
                 }
                 notes.add(sharer.warning());
             }
-            NewSharers.startFirst(state, spec).ifPresent(notes::add);
         }
         return List.copyOf(notes);
     }

@@ -177,6 +177,9 @@ record HomeRequests(NewOperations operations) {
     }
 
     void forget(ForgetVolumeRequest request) {
+        if (new PlaceRequests(operations).forget(request.getName())) {
+            return;
+        }
         var state = operations.state;
         var volume = operations.finder.toForget(request.getName());
         requireIdle(volume);
@@ -202,6 +205,9 @@ record HomeRequests(NewOperations operations) {
 
     /** For a user who has yet to decide. */
     void explainForget(ForgetVolumeRequest request) {
+        if (new PlaceRequests(operations).explain(request.getName())) {
+            return;
+        }
         var volume = operations.finder.toForget(request.getName());
         if (VolumeRecords.hasHome(volume)) {
             operations.response.addWarnings("tasks no longer wait for the data of volume " + volume.getName() + " on "

@@ -223,7 +223,7 @@ public record FailoverHealth(ClusterState state, FailoverPlan plan, Instant now)
         if (advice.isEmpty()) {
             return "Bring " + home()
                     + " back.\nOr make sure that it is switched off, and let the service go on without it: "
-                    + "muster service update --label-rm " + FailoverLabel.LABEL.key() + " " + serviceName();
+                    + "muster node rm --force " + VolumeAdvice.reference(state, plan.home());
         }
         return repair().map(text -> text + "\n").orElse("")
                 + StorageHealth.ways(advice.get())

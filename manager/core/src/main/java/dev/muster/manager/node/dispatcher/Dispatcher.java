@@ -20,6 +20,7 @@ import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.volume.CopyList;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.UpgradeGate;
@@ -286,6 +287,9 @@ final class Dispatcher implements AutoCloseable {
         var state = states.current();
         return ReportVolumesResponse.newBuilder()
                 .setStored(result.filter(ProposalResult::accepted).isPresent())
+                .addAllUnneeded(report.getUnusedList().stream()
+                        .filter(name -> !VolumeRecords.isNeeded(state, name))
+                        .toList())
                 .addAllNeeded(report.getExpiredList().stream()
                         .filter(name -> CopyList.areNeeded(state, name, nodeId))
                         .toList())

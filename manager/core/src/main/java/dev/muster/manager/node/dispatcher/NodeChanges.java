@@ -1,12 +1,15 @@
 package dev.muster.manager.node.dispatcher;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.FoundMount;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ClusterState;
@@ -18,6 +21,7 @@ import dev.muster.manager.storage.CsiAssignments;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +67,9 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                             .flatMap(state -> Stream.ofNullable(state.volumes().get(id)))
                             .forEach(volume -> homes.add(volume.getHome()));
                 case KIND_SERVICE -> changes.compareService(before, after, id);
+                case KIND_DATA_PLACE ->
+                    Stream.ofNullable(before.dataPlaces().get(id))
+                            .forEach(place -> changes.addNotRunning(after.tasksByService(place.getServiceId())));
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -103,12 +110,20 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
     }
 
     private void compareService(ClusterState before, ClusterState after, String id) {
-        if (NodeItems.keepsUnhealthy(before, id) != NodeItems.keepsUnhealthy(after, id)) {
+        if (NodeItems.keepsUnhealthy(before, id) != NodeItems.keepsUnhealthy(after, id)
+                || !keptVolumes(before, id).equals(keptVolumes(after, id))) {
             after.tasksByService(id).forEach(this::add);
         }
         after.service(id)
-                .filter(service -> HomeVolumes.hasLocal(service.getSpec().getTask()))
+                .filter(service -> HomeVolumes.hasLocal(service))
                 .ifPresent(_ -> addNotRunning(after.tasksByService(id)));
+    }
+
+    /** Empty if the service keeps none. They are also in its revisions. */
+    private static Optional<List<FoundMount>> keptVolumes(ClusterState state, String serviceId) {
+        return state.service(serviceId)
+                .filter(service -> ServiceMounts.keepsVolumes(service.getSpec()))
+                .map(Service::getKeptVolumesList);
     }
 
     private void compareNode(ClusterState before, ClusterState after, String id) {

@@ -18,6 +18,7 @@ import dev.muster.api.label.UnhealthyLabel;
 import dev.muster.api.network.NetworkDriver;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
@@ -81,10 +82,11 @@ final class NodeItems {
                     : task.toBuilder().addAllLeftVolumes(left).build();
         }
         var expected = dependsOnVolumes(task) ? SlotVolumes.expected(state, task) : Map.<String, DataVersion>of();
+        var assigned = DataPlaces.assigned(state, task);
         if (expected.isEmpty()) {
-            return task;
+            return assigned;
         }
-        var told = task.toBuilder();
+        var told = assigned.toBuilder();
         expected.forEach((name, version) ->
                 told.addExpectedVolumesBuilder().setName(name).setVersion(version));
         return told.build();

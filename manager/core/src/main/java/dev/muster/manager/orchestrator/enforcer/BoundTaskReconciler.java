@@ -30,7 +30,13 @@ public final class BoundTaskReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var tasks = new TreeMap<String, Task>();
-        if (Stream.of(Kind.KIND_NODE, Kind.KIND_SERVICE, Kind.KIND_VOLUME, Kind.KIND_REPORTED_VOLUME, Kind.KIND_CLUSTER)
+        if (Stream.of(
+                        Kind.KIND_NODE,
+                        Kind.KIND_SERVICE,
+                        Kind.KIND_VOLUME,
+                        Kind.KIND_REPORTED_VOLUME,
+                        Kind.KIND_DATA_PLACE,
+                        Kind.KIND_CLUSTER)
                 .anyMatch(touched::touches)) {
             tasks.putAll(state.taskQueries().tasksAwaitingNodes());
         }

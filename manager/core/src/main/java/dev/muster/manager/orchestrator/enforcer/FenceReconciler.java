@@ -35,7 +35,7 @@ public final class FenceReconciler implements ControlLoop {
         // A service's new labels may let it start empty.
         boolean all = touched.ids(Kind.KIND_SERVICE).stream()
                 .flatMap(id -> state.service(id).stream())
-                .anyMatch(service -> HomeVolumes.hasLocal(service.getSpec().getTask()));
+                .anyMatch(service -> HomeVolumes.hasLocal(service));
         var withMounts = (all ? state.nodes().keySet() : touched.nodes())
                 .stream()
                         .filter(id -> NodeEligibility.isDown(state.node(id)))

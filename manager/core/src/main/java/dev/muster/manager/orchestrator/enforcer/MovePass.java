@@ -8,7 +8,6 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.Canaries;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
@@ -21,6 +20,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -132,7 +132,7 @@ final class MovePass {
                 && TaskStates.up(task)
                 && isReplaced(service, task)
                 && !VolumeRecords.held(state, state.revision(task), task.getSlot(), task.getNodeId());
-        boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
+        boolean startsFirst = SingleWriters.startsFirst(state, service);
         if (!mayWait) {
             stopFirst(service, task, others, reason);
         } else if (!startsFirst || task.hasStopsFirstSince()) {

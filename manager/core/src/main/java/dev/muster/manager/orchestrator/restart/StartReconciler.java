@@ -6,7 +6,6 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.Canaries;
 import dev.muster.api.service.JobRuns;
 import dev.muster.api.service.TaskStates;
@@ -19,6 +18,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.Leases;
+import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -185,7 +185,7 @@ public final class StartReconciler implements ControlLoop {
 
     /** The tasks that are leaving this task's slot; none unless the service uses stop-first. */
     private static Stream<Task> leaving(ClusterState state, Service service, Task task) {
-        return service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.STOP_FIRST
+        return !SingleWriters.startsFirst(state, service)
                 ? state.tasksBySlot(Mode.of(service).slot(task)).stream().filter(other -> !SlotTasks.alive(other))
                 : Stream.empty();
     }

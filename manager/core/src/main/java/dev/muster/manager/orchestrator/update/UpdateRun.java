@@ -24,6 +24,7 @@ import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.revision.Rejections;
 import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.Slot;
@@ -70,7 +71,17 @@ final class UpdateRun {
         this.now = now;
         this.rollback = service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
         this.settings = UpdateSettings.of(service, rollback);
-        this.changes = new SlotChanges(state, service, settings.startsFirst(), now, random);
+        this.changes = new SlotChanges(
+                state,
+                service,
+                SingleWriters.startsFirst(
+                        state,
+                        service,
+                        rollback
+                                ? service.getSpec().getRollback()
+                                : service.getSpec().getUpdate()),
+                now,
+                random);
         this.disruptions = new Disruptions(state, now);
     }
 

@@ -13,15 +13,9 @@ import java.time.Duration;
  * @param monitor how long a task that runs is watched; always longer than the delay
  * @param action the action to take after too many failures
  * @param maxFailureRatio failed slots to all slots of the update; more is too many
- * @param order whether the old task goes before the new one comes
  */
 record UpdateSettings(
-        long parallelism,
-        Duration delay,
-        Duration monitor,
-        UpdateConfig.FailureAction action,
-        float maxFailureRatio,
-        UpdateConfig.Order order) {
+        long parallelism, Duration delay, Duration monitor, UpdateConfig.FailureAction action, float maxFailureRatio) {
     private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
@@ -39,8 +33,7 @@ record UpdateSettings(
                 // Otherwise the next slot would start after monitoring of the last one has ended.
                 delay.compareTo(monitor) < 0 ? monitor : delay.plusSeconds(1),
                 config.getFailureAction(),
-                config.getMaxFailureRatio(),
-                config.getOrder());
+                config.getMaxFailureRatio());
     }
 
     /** After this, nothing depends on when a slot was done. */
@@ -50,10 +43,6 @@ record UpdateSettings(
 
     boolean watchesFailures() {
         return action != UpdateConfig.FailureAction.CONTINUE;
-    }
-
-    boolean startsFirst() {
-        return order == UpdateConfig.Order.START_FIRST;
     }
 
     boolean hasRoom(long busy) {

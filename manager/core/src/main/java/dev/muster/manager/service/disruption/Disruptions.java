@@ -14,6 +14,7 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.SlotNames;
 import java.time.Duration;
@@ -89,8 +90,7 @@ public final class Disruptions {
     /** Whether the task waits for a successor that can run beside it. */
     private boolean startsFirst(Task task) {
         return state.service(task.getServiceId())
-                .filter(service -> service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST
-                        && !Members.areIn(service))
+                .filter(service -> SingleWriters.startsFirst(state, service) && !Members.areIn(service))
                 .isPresent();
     }
 

@@ -30,7 +30,7 @@ public final class Members {
 
     /** Whether they move only together with their volumes. */
     public static boolean haveLocalVolumes(Service service) {
-        return areIn(service) && HomeVolumes.hasLocal(service.getSpec().getTask());
+        return areIn(service) && HomeVolumes.hasLocal(service);
     }
 
     /** The last placed task of each slot, by node id. A member that waits so counts where its data is. */

@@ -1,5 +1,6 @@
 package dev.muster.manager.service.fit;
 
+import dev.muster.api.DataPlace;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
@@ -8,6 +9,7 @@ import dev.muster.api.service.Replicas;
 import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.VolumeUsers;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
@@ -51,7 +53,10 @@ public final class Fit {
     /** The volume that ties the slot's next task to the node of this one. */
     public static Optional<String> tyingVolume(ClusterState state, Service service, Task task) {
         var revision = state.revision(service.getId(), service.getRevision()).orElseThrow();
-        return volumeOn(state, HomeVolumes.exclusive(service.getSpec(), revision, task.getSlot()), task.getNodeId());
+        return volumeOn(state, HomeVolumes.exclusive(service.getSpec(), revision, task.getSlot()), task.getNodeId())
+                .or(() -> DataPlaces.local(state, service, task.getSlot())
+                        .filter(place -> place.getNodeId().equals(task.getNodeId()))
+                        .map(DataPlace::getName));
     }
 
     static Optional<String> volumeOn(ClusterState state, List<String> volumes, String nodeId) {

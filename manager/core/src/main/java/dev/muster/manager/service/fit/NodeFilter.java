@@ -1,5 +1,6 @@
 package dev.muster.manager.service.fit;
 
+import dev.muster.api.DataPlace;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Reason.Code;
@@ -11,6 +12,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.HostAccess;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.placement.Platforms;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
@@ -107,8 +109,14 @@ public record NodeFilter(
         if (mounts(group).anyMatch(mount -> mount.getType() == Mount.Type.CLUSTER)) {
             filters.add(volumes.filter(group));
         }
-        if (!state.volumes().isEmpty() && HomeVolumes.hasLocal(group.revision().getTask())) {
+        if (!state.volumes().isEmpty() && HomeVolumes.hasLocal(group.revision())) {
             filters.add(heldVolumes(state, group));
+        }
+        if (group.tasks().size() == 1) {
+            state.service(group.serviceId())
+                    .flatMap(service -> DataPlaces.local(
+                            state, service, group.tasks().getFirst().getSlot()))
+                    .ifPresent(place -> filters.add(nodeOf(place)));
         }
         if (!group.networks().isEmpty()) {
             filters.add(addresses(group, addresses));
@@ -271,6 +279,16 @@ public record NodeFilter(
                 "a volume is being restored on 1 node",
                 "a volume is being restored on %d nodes",
                 (_, _) -> "");
+    }
+
+    private static NodeFilter nodeOf(DataPlace place) {
+        return new NodeFilter(
+                Code.VOLUME_ELSEWHERE,
+                (candidate, _) -> candidate.node().getId().equals(place.getNodeId()),
+                true,
+                "its data is not on 1 node",
+                "its data is not on %d nodes",
+                (_, _) -> place.getName() + " is on " + place.getNodeName() + "; " + DataPlaces.wayOut(place));
     }
 
     private static NodeFilter addresses(TaskGroup group, NodeAddresses addresses) {

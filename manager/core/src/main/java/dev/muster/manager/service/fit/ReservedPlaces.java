@@ -123,8 +123,7 @@ public final class ReservedPlaces {
     /** @param anySlot also if the slot has neither data nor devices there */
     private static Optional<ReservedPlace> leftBy(ClusterState state, Task last, boolean anySlot) {
         boolean briefly = anySlot || last.getAssignedResourcesList().stream().anyMatch(DeviceNames::isDevice);
-        if (!wasPlaced(last)
-                || !(briefly || HomeVolumes.hasLocal(state.revision(last).getTask()))) {
+        if (!wasPlaced(last) || !(briefly || HomeVolumes.hasLocal(state.revision(last)))) {
             return Optional.empty();
         }
         var slot = SlotNames.tasksAround(state, last);

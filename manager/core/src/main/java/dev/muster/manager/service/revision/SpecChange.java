@@ -17,6 +17,7 @@ import dev.muster.api.service.Canaries;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.schedule.ScheduledJobs;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Migrations;
@@ -55,7 +56,10 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     }
 
     private static SpecChange created(Service.Builder service, ServiceSpec spec, Instant now) {
-        service.setSpec(spec).setRevision(1).setLatestRevision(1);
+        service.setSpec(spec)
+                .setRevision(1)
+                .setLatestRevision(1)
+                .setCreatedWithSeveral(ServiceMounts.mayHaveSeveralTasks(spec));
         runAgain(service, spec, now);
         return new SpecChange(
                 PreStarts.updated(Service.getDefaultInstance(), service.build()),
@@ -273,6 +277,7 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 .addAllRoutePorts(RouteLabels.ports(spec))
                 .setImageVolumesInside(service.getImageVolumesInside())
                 .setFromSwarm(service.getFromSwarm())
+                .addAllKeptVolumes(service.getKeptVolumesList())
                 .build();
     }
 

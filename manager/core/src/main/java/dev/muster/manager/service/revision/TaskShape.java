@@ -127,6 +127,7 @@ final class TaskShape {
             shape.clearBind();
         }
         VolumeLabels.POLICY.forEach(shape.getVolumeBuilder()::removeLabels);
+        VolumeLabels.ALLOWANCES.forEach(label -> shape.getVolumeBuilder().removeLabels(label.key()));
         if (shape.getVolume().equals(VolumeOptions.getDefaultInstance())) {
             shape.clearVolume();
         }

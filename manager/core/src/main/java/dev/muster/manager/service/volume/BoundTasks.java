@@ -57,12 +57,28 @@ public final class BoundTasks {
             boolean rejoined = advice.ways().getFirst().action() == VolumeAdvice.Action.ADOPT;
             return Optional.of(advice.reason().withText(advice.line() + (rejoined ? "" : kept)));
         }
+        var local = DataPlaces.local(state, service, task.getSlot())
+                .filter(place -> place.getNodeId().equals(task.getNodeId()))
+                .flatMap(place -> DataPlaces.obstacle(state, place, state.revision(task)));
+        if (local.isPresent()) {
+            return local;
+        }
         if (Leases.protects(state, task)) {
             return Optional.of(Explained.of(
                     Code.NODE_DOWN,
                     task.getNodeId(),
                     "it is on " + down
                             + "; the task may still run there, and is kept until it fails over: see `muster status`"));
+        }
+        var shared = SingleWriters.shared(state, task);
+        if (!shared.isEmpty()) {
+            return Optional.of(Explained.of(
+                    Code.NODE_DOWN,
+                    task.getNodeId(),
+                    "it is on " + down + ", and may still write to "
+                            + shared.getFirst().title()
+                            + "; to start it elsewhere, switch that host off, and run: muster node rm "
+                            + VolumeAdvice.reference(state, task.getNodeId())));
         }
         if (isPinned(service, node)) {
             return Optional.of(

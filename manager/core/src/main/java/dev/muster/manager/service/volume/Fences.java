@@ -112,6 +112,7 @@ public final class Fences {
     public static boolean isDue(ClusterState state, Task task) {
         if (task.getDesiredState() != TaskState.TASK_SHUTDOWN
                 || Leases.protects(state, task)
+                || !SingleWriters.shared(state, task).isEmpty()
                 || task.getSlot() == 0
                 || TaskStates.extra(task)
                 || !NodeEligibility.isDown(state.node(task.getNodeId()))
@@ -123,7 +124,7 @@ public final class Fences {
         var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
         var awaited = HomeVolumes.exclusive(service.getSpec(), current, task.getSlot());
         return !service.hasStopped()
-                && (HomeVolumes.hasLocal(current.getTask()) || Leases.canEnd(state, task))
+                && (HomeVolumes.hasLocal(current) || Leases.canEnd(state, task))
                 && VolumeRecords.names(state.revision(task), task.getSlot()).noneMatch(awaited::contains);
     }
 

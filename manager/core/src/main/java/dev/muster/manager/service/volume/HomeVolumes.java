@@ -2,6 +2,7 @@ package dev.muster.manager.service.volume;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -12,6 +13,7 @@ import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +86,7 @@ public final class HomeVolumes {
 
     /** The names of these volumes as the spec has them, with their placeholders. */
     public static Stream<String> sources(ServiceRevision revision) {
-        return revision.getTask().getContainer().getMountsList().stream()
+        return ServiceMounts.of(revision).stream()
                 .filter(HomeVolumes::staysWhereItIs)
                 .map(Mount::getSource);
     }
@@ -135,10 +137,7 @@ public final class HomeVolumes {
 
     /** Whether the mount is a local volume that may not start empty. */
     public static boolean staysWhereItIs(Mount mount) {
-        return isLocal(mount)
-                && !VolumeLabels.MAY_START_EMPTY
-                        .of(mount.getVolume().getLabelsMap())
-                        .orElse(false);
+        return isLocal(mount) && !ServiceMounts.mayStartEmpty(mount);
     }
 
     /** Whether the mount is a named volume whose content is on the disk of its node. */
@@ -147,6 +146,14 @@ public final class HomeVolumes {
         return mount.getType() == Mount.Type.VOLUME
                 && !mount.getSource().isEmpty()
                 && MountRules.isOnNodeDisk(driver.getName(), driver.getOptionsMap());
+    }
+
+    public static boolean hasLocal(ServiceRevision revision) {
+        return ServiceMounts.of(revision).stream().anyMatch(HomeVolumes::isLocal);
+    }
+
+    public static boolean hasLocal(Service service) {
+        return ServiceMounts.of(service).stream().anyMatch(HomeVolumes::isLocal);
     }
 
     public static boolean hasLocal(TaskSpec task) {

@@ -139,11 +139,12 @@ public final class Leases {
                         .build());
     }
 
-    /** Whether the task's service has the label, and the task has had a lease from its beginning. */
+    /** Whether the task has a lease that counts: its service has the label, or it is on shared storage. */
     public static boolean protects(ClusterState state, Task task) {
         return task.hasLease()
                 && state.service(task.getServiceId())
-                        .filter(service -> FailoverLabel.LABEL.isIn(service.getSpec()))
+                        .filter(service ->
+                                FailoverLabel.LABEL.isIn(service.getSpec()) || SingleWriters.movesByItself(state, task))
                         .isPresent();
     }
 
@@ -153,8 +154,9 @@ public final class Leases {
      */
     public static Set<String> unfitHomes(ClusterState state, Service service) {
         return state.managers().size() < 3
-                        && FailoverLabel.LABEL.isIn(service.getSpec())
                         && Replicas.of(service.getSpec()) == 1
+                        && (FailoverLabel.LABEL.isIn(service.getSpec())
+                                || SingleWriters.isOnSharedStorage(state, service))
                 ? state.managers().keySet()
                 : Set.of();
     }

@@ -27,7 +27,7 @@ public final class SlotVolumes {
     /** The names of the volumes in which the task must find the data of its slot. */
     public static List<String> owned(ClusterState state, Task task) {
         var revision = state.revision(task);
-        if (!HomeVolumes.hasLocal(revision.getTask())) {
+        if (!HomeVolumes.hasLocal(revision)) {
             return List.of();
         }
         var spec = state.service(task.getServiceId()).orElseThrow().getSpec();

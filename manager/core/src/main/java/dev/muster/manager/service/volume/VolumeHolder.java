@@ -7,6 +7,7 @@ import dev.muster.api.Task;
 import dev.muster.api.service.JobRuns;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,10 @@ public record VolumeHolder(Task task, String volume) {
 
     /** What keeps the task from starting on the node. */
     public static Optional<VolumeHolder> against(ClusterState state, Task starting, String nodeId) {
+        return ofLocalVolume(state, starting, nodeId).or(() -> SingleWriters.against(state, starting, nodeId));
+    }
+
+    private static Optional<VolumeHolder> ofLocalVolume(ClusterState state, Task starting, String nodeId) {
         var wanted = written(state.revision(starting), starting.getSlot());
         if (wanted.isEmpty()) {
             return Optional.empty();
@@ -38,7 +43,8 @@ public record VolumeHolder(Task task, String volume) {
     /** Whether a later task would have to wait for this one. */
     public static boolean holdsAny(ClusterState state, Task task) {
         return written(state.revision(task), task.getSlot()).stream()
-                .anyMatch(volume -> isOnlyWriter(state, task, volume));
+                        .anyMatch(volume -> isOnlyWriter(state, task, volume))
+                || !SingleWriters.shared(state, task).isEmpty();
     }
 
     /** Why a task waits. */
@@ -46,31 +52,31 @@ public record VolumeHolder(Task task, String volume) {
         return Explained.of(
                 Code.VOLUME_HELD,
                 volume,
-                "volume " + volume + " is held for task " + task.getId() + " of " + task.getServiceName()
-                        + " until it has ended");
+                (volume.startsWith("/") ? "" : "volume ") + volume + " is held for task " + task.getId() + " of "
+                        + task.getServiceName() + " until it has ended");
     }
 
     /** The local volumes that the tasks of a slot write to. */
     public static List<String> written(ServiceRevision revision, long slot) {
-        return revision.getTask().getContainer().getMountsList().stream()
+        return ServiceMounts.of(revision).stream()
                 .filter(mount -> HomeVolumes.isLocal(mount) && !mount.getReadOnly())
                 .flatMap(mount -> HomeVolumes.name(revision, mount.getSource(), slot).stream())
                 .toList();
     }
 
     /** The service decides too: its tasks are told to stop a moment after it has changed. */
-    private static boolean isLeaving(ClusterState state, Task task, String volume) {
+    static boolean isLeaving(ClusterState state, Task task, String name) {
         var service = state.service(task.getServiceId()).orElseThrow();
+        var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
         return TaskStates.stopRequested(task)
                 || service.getPendingDelete()
                 || service.hasStopped()
                 || (Replicas.isReplicated(service.getSpec()) && Replicas.of(service.getSpec()) == 0)
                 || JobRuns.isEarlier(service, task)
-                || !written(
-                                state.revision(service.getId(), service.getRevision())
-                                        .orElseThrow(),
-                                task.getSlot())
-                        .contains(volume);
+                || ServiceMounts.of(current).stream()
+                        .filter(mount -> !mount.getReadOnly())
+                        .noneMatch(mount ->
+                                DataMount.name(current, mount, task.getSlot()).equals(Optional.of(name)));
     }
 
     /** A numbered replica returns to its data, where its last task may still be stopping. */

@@ -50,6 +50,10 @@ public record VolumeReports(ClusterState state, String nodeId, Instant now) {
                 .setCut(status.getCut() || partlyStored)
                 .setReadOnly(status.getReadOnly())
                 .setFull(status.getFull())
+                .addAllMounted(status.getMountedList().stream()
+                        .filter(name -> name.length() <= MAX_ERROR)
+                        .limit(DataCheck.MAX_MOUNTED)
+                        .toList())
                 .setError(status.getError()
                         .substring(0, Math.min(MAX_ERROR, status.getError().length())))
                 .build();

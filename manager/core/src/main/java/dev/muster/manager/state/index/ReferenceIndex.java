@@ -9,6 +9,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.image.RegistryNames;
 import dev.muster.api.volume.ClusterVolumes;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.state.collection.Index;
 import dev.muster.manager.state.collection.PersistentMap;
 import dev.muster.manager.state.object.ObjectKey;
@@ -122,7 +123,7 @@ public record ReferenceIndex(
     /** What the service refers to, its registry, and its volumes, which are no stored objects. */
     private static SortedSet<ObjectKey> used(Service service) {
         var keys = used(service.getSpec().getTask());
-        service.getSpec().getTask().getContainer().getMountsList().stream()
+        ServiceMounts.of(service).stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME)
                 .forEach(mount -> add(keys, Kind.KIND_VOLUME, mount.getSource()));
         return keys;

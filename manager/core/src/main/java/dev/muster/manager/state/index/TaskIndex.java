@@ -148,7 +148,9 @@ public record TaskIndex(
         }
         // The revision may be deleted just before its last task, which must still leave the index.
         var revision = revisions.get(Ids.revision(task));
-        boolean mounts = revision == null || revision.getTask().getContainer().getMountsCount() > 0;
+        boolean mounts = revision == null
+                || revision.getTask().getContainer().getMountsCount() > 0
+                || task.getStatus().getContainer().getFoundMountsCount() > 0;
         return mounts || task.getAssignedResourcesCount() > 0 ? node(task) : null;
     }
 

@@ -8,6 +8,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.DataPlace;
 import dev.muster.api.DeployRecord;
 import dev.muster.api.FollowedStack;
 import dev.muster.api.HostCertificate;
@@ -50,6 +51,7 @@ public final class StoredObjects {
             case CONFIG -> stored.getConfig();
             case VOLUME -> stored.getVolume();
             case REPORTED_VOLUME -> stored.getReportedVolume();
+            case DATA_PLACE -> stored.getDataPlace();
             case AUDIT -> stored.getAudit();
             case USER -> stored.getUser();
             case STACK -> stored.getStack();
@@ -80,6 +82,7 @@ public final class StoredObjects {
             case Config config -> stored.setConfig(config).build();
             case Volume volume -> stored.setVolume(volume).build();
             case ReportedVolume volume -> stored.setReportedVolume(volume).build();
+            case DataPlace place -> stored.setDataPlace(place).build();
             case AuditEntry entry -> stored.setAudit(entry).build();
             case User user -> stored.setUser(user).build();
             case Stack stack -> stored.setStack(stack).build();
@@ -110,6 +113,7 @@ public final class StoredObjects {
             case Config config -> new ObjectKey(Kind.KIND_CONFIG, config.getId());
             case Volume volume -> new ObjectKey(Kind.KIND_VOLUME, volume.getId());
             case ReportedVolume volume -> new ObjectKey(Kind.KIND_REPORTED_VOLUME, volume.getId());
+            case DataPlace place -> new ObjectKey(Kind.KIND_DATA_PLACE, place.getId());
             case AuditEntry entry -> new ObjectKey(Kind.KIND_AUDIT, entry.getId());
             case User user -> new ObjectKey(Kind.KIND_USER, user.getId());
             case Stack stack -> new ObjectKey(Kind.KIND_STACK, stack.getId());
@@ -144,6 +148,7 @@ public final class StoredObjects {
             case Config config -> config.getMeta();
             case Volume volume -> volume.getMeta();
             case ReportedVolume volume -> volume.getMeta();
+            case DataPlace place -> place.getMeta();
             case AuditEntry entry -> entry.getMeta();
             case User user -> user.getMeta();
             case Stack stack -> stack.getMeta();
@@ -173,6 +178,7 @@ public final class StoredObjects {
             case Config config -> config.toBuilder().setMeta(meta).build();
             case Volume volume -> volume.toBuilder().setMeta(meta).build();
             case ReportedVolume volume -> volume.toBuilder().setMeta(meta).build();
+            case DataPlace place -> place.toBuilder().setMeta(meta).build();
             case AuditEntry entry -> entry.toBuilder().setMeta(meta).build();
             case User user -> user.toBuilder().setMeta(meta).build();
             case Stack stack -> stack.toBuilder().setMeta(meta).build();

@@ -42,7 +42,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Makes the {@link FailoverPlan}s of all slots with the label. For local volumes, it reads all services. One thread, one state. */
+/** Makes the {@link FailoverPlan}s of all slots with the label, and of other tasks with a lease whose node is down. For local volumes, it reads all services. One thread, one state. */
 public final class Failovers {
     /** From the beginning of a failover to the end of the lease, and from the loss of a host to that beginning. */
     private static final Duration FENCING = Duration.ofSeconds(25);
@@ -96,6 +96,14 @@ public final class Failovers {
                                         : withVolumes(service, task.get().getSlot(), names.getFirst(), home));
                     }
                 }
+            }
+        }
+        for (var task : state.taskQueries().leasedTasks()) {
+            var service = state.service(task.getServiceId()).orElseThrow();
+            if (!FailoverLabel.LABEL.isIn(service.getSpec())
+                    && NodeEligibility.isDown(state.node(task.getNodeId()))
+                    && Leases.blocksSlot(state, task)) {
+                plans.add(onSharedStorage(service, task));
             }
         }
         return plans;
@@ -252,7 +260,7 @@ public final class Failovers {
     }
 
     private static Duration maxLoss(Service service) {
-        return FailoverLabel.maxLoss(service.getSpec()).orElseThrow();
+        return FailoverLabel.maxLoss(service.getSpec()).orElse(Duration.ZERO);
     }
 
     /** Why one of the volumes could not get its copy on the standby node. */

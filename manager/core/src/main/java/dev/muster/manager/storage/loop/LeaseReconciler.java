@@ -66,7 +66,10 @@ final class LeaseReconciler implements ControlLoop {
                 // It was given up without the label. If that returns, the next tasks must not wait for this one.
                 next.clearLease();
             } else if (!NodeEligibility.unreachable(node)) {
-                var standbyNode = Failovers.standbyNode(state, task);
+                // Only the label asks for a node that keeps room and the image.
+                var standbyNode = state.selections().failoverServices().containsKey(task.getServiceId())
+                        ? Failovers.standbyNode(state, task)
+                        : "";
                 next.getLeaseBuilder().setStandbyNode(standbyNode);
                 if (node.orElseThrow().getStatus().getState() == NodeState.NODE_READY) {
                     var wanted = Leases.protects(state, task)

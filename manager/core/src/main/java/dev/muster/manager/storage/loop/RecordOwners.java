@@ -54,9 +54,7 @@ final class RecordOwners {
     }
 
     void claim(Task task) {
-        if (!SlotVolumes.hasStarted(task)
-                || !HomeVolumes.hasLocal(state.revision(task).getTask())
-                || !isLastOfSlot(task)) {
+        if (!SlotVolumes.hasStarted(task) || !HomeVolumes.hasLocal(state.revision(task)) || !isLastOfSlot(task)) {
             return;
         }
         var owned = SlotVolumes.owned(state, task);

@@ -99,7 +99,7 @@ final class RecordReconciler implements ControlLoop {
         touched.ids(Kind.KIND_TASK).forEach(id -> state.task(id).ifPresent(task -> tasks.put(id, task)));
         for (var id : all ? state.services().keySet() : touched.ids(Kind.KIND_SERVICE)) {
             if (state.service(id)
-                    .filter(service -> HomeVolumes.hasLocal(service.getSpec().getTask()))
+                    .filter(service -> HomeVolumes.hasLocal(service))
                     .isPresent()) {
                 state.tasksByService(id).forEach(task -> tasks.put(task.getId(), task));
             }

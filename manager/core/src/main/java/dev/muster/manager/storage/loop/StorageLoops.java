@@ -11,6 +11,7 @@ public final class StorageLoops {
     public static List<ControlLoop> loops() {
         return List.of(
                 new RecordReconciler(),
+                new PlaceReconciler(),
                 new StorageScheduleReconciler(),
                 new OperationReconciler(),
                 new LeaseReconciler(),

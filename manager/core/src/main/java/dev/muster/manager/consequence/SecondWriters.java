@@ -1,0 +1,137 @@
+package dev.muster.manager.consequence;
+
+import dev.muster.api.Consequence;
+import dev.muster.api.DataPlace;
+import dev.muster.api.Kind;
+import dev.muster.api.Mount;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
+import dev.muster.api.image.ImageReference;
+import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.service.Canaries;
+import dev.muster.api.service.Replicas;
+import dev.muster.api.volume.NestedMounts;
+import dev.muster.api.volume.ServiceMounts;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.revision.SpecChange;
+import dev.muster.manager.service.volume.DataMount;
+import dev.muster.manager.service.volume.DataPlaces;
+import dev.muster.manager.service.volume.ReplicaIdentity;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.query.StackDeploys;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Which data gets a writer beside its only one: a further replica, a canary, or the same program as another service. Pure. */
+record SecondWriters(ClusterState before, ClusterState after, ServiceChange change) {
+    /** Bounds the work for one mount, also if thousands of services name the same data. */
+    private static final int MAX_OTHERS = 64;
+
+    List<Consequence> list() {
+        if (change.removes()) {
+            return List.of();
+        }
+        return DataMount.of(SpecChange.revision(change.after()), 1).stream()
+                .filter(data -> !data.allowsSeveralWriters(change.after().getSpec()))
+                .flatMap(data -> ofOwnTasks(data).or(() -> ofOtherService(data)).stream()
+                        .map(text -> change.refused(
+                                change.loss(Consequence.Type.SECOND_WRITER, data.name(), text), way(data))))
+                .toList();
+    }
+
+    private Optional<String> ofOwnTasks(DataMount data) {
+        var spec = change.after().getSpec();
+        boolean canaries = Canaries.isOpen(change.after()) && !Canaries.isOpen(change.before());
+        // Numbered replicas are meant to have data of their own, which they have on different nodes.
+        boolean apart = data.isOfSlot()
+                || (ReplicaIdentity.has(spec.getTask())
+                        && spec.getTask().getPlacement().getMaxReplicas() == 1);
+        if (change.creates() || !(canaries || (ServiceMounts.mayHaveSeveralTasks(spec) && !apart))) {
+            return Optional.empty();
+        }
+        var second = (canaries ? "a canary of " : "a second task of ") + change.name();
+        return onlyWriter(change.before(), data.name()).map(node -> {
+            if (ServiceMounts.isKept(data.mount())) {
+                return second + " would start with nothing in " + data.mount().getTarget()
+                        + ", and so would each later one. Its data is in " + data.title();
+            }
+            return second + " would write to " + data.title() + " beside the first"
+                    + (node.isEmpty()
+                            ? ""
+                            : " on " + NodeName.of(before, node) + ", or start without that data on another node");
+        });
+    }
+
+    /** The services of one stack share what its author wants. What is left of an earlier file, the deploy checks. */
+    private Optional<String> ofOtherService(DataMount data) {
+        if (!change.creates()
+                && DataMount.of(SpecChange.revision(change.before()), 1).stream()
+                        .anyMatch(had -> had.name().equals(data.name()))) {
+            return Optional.empty();
+        }
+        var stack = StackDeploys.stackOf(change.after());
+        var constraints =
+                Constraints.of(change.after().getSpec().getTask().getPlacement().getConstraintsList());
+        return Stream.concat(
+                        before.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).keySet().stream(),
+                        DataPlaces.named(before, data.name()).map(DataPlace::getServiceId))
+                .limit(MAX_OTHERS)
+                .filter(id -> !id.equals(change.id()))
+                .flatMap(id -> after.service(id).stream())
+                .filter(other -> !other.getPendingDelete()
+                        && !other.hasStopped()
+                        && Replicas.isReplicated(other.getSpec())
+                        && Replicas.of(other.getSpec()) > 0)
+                .filter(other ->
+                        (stack.isEmpty() || !stack.equals(StackDeploys.stackOf(other))) && runsTheSame(other, data))
+                .filter(other -> onlyWriter(other, data.name())
+                        .filter(node -> node.isEmpty()
+                                || before.node(node)
+                                        .filter(constraints::matches)
+                                        .isPresent())
+                        .isPresent())
+                .findFirst()
+                .map(other -> change.name() + " would write to " + data.title() + " beside " + Names.of(other)
+                        + ", which runs the same program on it");
+    }
+
+    private boolean runsTheSame(Service other, DataMount data) {
+        return program(other).equals(program(change.after()))
+                && DataMount.of(SpecChange.revision(other), 1).stream()
+                        .anyMatch(its -> its.name().equals(data.name())
+                                && NestedMounts.same(
+                                        its.mount().getTarget(), data.mount().getTarget())
+                                && its.mount()
+                                        .getVolume()
+                                        .getSubpath()
+                                        .equals(data.mount().getVolume().getSubpath()));
+    }
+
+    private static List<Object> program(Service service) {
+        var container = service.getSpec().getTask().getContainer();
+        return List.of(
+                ImageReference.nameOf(container.getImage()), container.getCommandList(), container.getArgsList());
+    }
+
+    /** Where the data is, as in {@link OwnedData#where}, if the service has one task, which has run on it. */
+    private Optional<String> onlyWriter(Service service, String name) {
+        return DataMount.of(SpecChange.revision(service), 1).stream()
+                .filter(data -> data.name().equals(name)
+                        && data.hasSingleWriter(service.getSpec())
+                        && !service.getCreatedWithSeveral())
+                .flatMap(data -> OwnedData.where(before, service, data).stream())
+                .findFirst();
+    }
+
+    private static String way(DataMount data) {
+        if (ServiceMounts.isKept(data.mount())) {
+            return "If those files need not last, mount a tmpfs there";
+        }
+        return "If it only reads there, mount it read-only. If its program is made for several writers, give the "
+                + (data.mount().getType() == Mount.Type.BIND ? "service" : "volume or the service") + " the label "
+                + VolumeLabels.WRITERS.key() + "=several";
+    }
+}

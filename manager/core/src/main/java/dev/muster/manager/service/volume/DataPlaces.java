@@ -1,0 +1,243 @@
+package dev.muster.manager.service.volume;
+
+import dev.muster.api.Availability;
+import dev.muster.api.DataPlace;
+import dev.muster.api.Explained;
+import dev.muster.api.FoundMount;
+import dev.muster.api.Reason.Code;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
+import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
+import dev.muster.api.volume.ServiceMounts;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Where the data of a slot is, as far as only its node can tell: in a host directory, or in a volume that is mounted from
+ * elsewhere. The slot's last task has the newest word. A {@link DataPlace} keeps it for when that task is gone. Pure.
+ */
+public final class DataPlaces {
+    /** Bounds the work for one task, also if thousands of services name the same directory. */
+    private static final int MAX_OF_ONE_NAME = 64;
+
+    private DataPlaces() {}
+
+    /** The records of all slots that have run on data of this name. */
+    public static Stream<DataPlace> named(ClusterState state, String name) {
+        // '!' follows the space directly.
+        return state.dataPlaces().subMap(name + " ", name + "!").values().stream()
+                .filter(place -> place.getName().equals(name));
+    }
+
+    /** The first few of them that other services have. */
+    static Stream<DataPlace> ofOthers(ClusterState state, DataMount data) {
+        return named(state, data.name())
+                .limit(MAX_OF_ONE_NAME)
+                .filter(place -> !place.getServiceId().equals(data.revision().getServiceId()));
+    }
+
+    /** The id that the record of the mount has. Empty if no slot owns its data. */
+    public static Optional<String> id(Service service, DataMount data) {
+        return data.owner(service.getSpec()).map(owner -> data.name() + " " + owner.text());
+    }
+
+    /** The record as it should be. Empty if the slot has not run on the data, or a user has given it up since. */
+    public static Optional<DataPlace> of(ClusterState state, Service service, DataMount data) {
+        var id = id(service, data).filter(_ -> !ServiceMounts.isKept(data.mount()));
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        var stored = Optional.ofNullable(state.dataPlaces().get(id.get()));
+        var known = stored.orElse(DataPlace.getDefaultInstance());
+        return started(state, service, data.slot())
+                .filter(task -> TaskTimes.created(task).isAfter(Timestamps.instant(known.getForgottenAt())))
+                .flatMap(task -> found(state, task, data.name())
+                        .map(found -> known.toBuilder()
+                                .setId(id.get())
+                                .setName(data.name())
+                                .setOwner(data.owner(service.getSpec())
+                                        .orElseThrow()
+                                        .text())
+                                .setServiceId(service.getId())
+                                .setNodeId(task.getNodeId())
+                                .setNodeName(
+                                        state.node(task.getNodeId()).isEmpty()
+                                                        && known.getNodeId().equals(task.getNodeId())
+                                                ? known.getNodeName()
+                                                : NodeName.of(state, task.getNodeId()))
+                                .setFound(found.toBuilder().clearTarget())
+                                .build())
+                        .stream())
+                .findFirst()
+                .or(() -> stored.filter(DataPlace::hasFound));
+    }
+
+    private static Optional<FoundMount> found(ClusterState state, Task task, String name) {
+        return DataMount.of(state, task).stream()
+                .filter(data -> data.name().equals(name))
+                .flatMap(data -> data.found(task).stream())
+                .findFirst();
+    }
+
+    /** The tasks that have run in the slot, newest first. Empty while it is open which slot stays after scaling down. */
+    public static Stream<Task> started(ClusterState state, Service service, long slot) {
+        var spec = service.getSpec();
+        boolean onlySlot = HomeVolumes.hasOneTaskOnNode(spec) && !ReplicaIdentity.has(spec.getTask());
+        var tasks = onlySlot ? state.tasksByService(service.getId()) : state.tasksBySlot(service.getId(), slot);
+        var staying = tasks.stream()
+                .filter(task -> SlotVolumes.hasStarted(task) && task.getDesiredState() != TaskState.TASK_REMOVE)
+                .sorted(Comparator.comparing(TaskTimes::created).reversed())
+                .toList();
+        return staying.stream()
+                                .filter(TaskStates::active)
+                                .map(Task::getSlot)
+                                .distinct()
+                                .count()
+                        > 1
+                ? Stream.empty()
+                : staying.stream();
+    }
+
+    /** The kept volumes that the service should have: the known ones, and those that its last task has reported. */
+    public static List<FoundMount> keptVolumes(ClusterState state, Service service) {
+        if (!ServiceMounts.keepsVolumes(service.getSpec())) {
+            return List.of();
+        }
+        var kept = new TreeMap<String, FoundMount>();
+        service.getKeptVolumesList().forEach(volume -> kept.put(volume.getTarget(), volume));
+        started(state, service, 1)
+                .limit(1)
+                .flatMap(task -> task.getStatus().getContainer().getFoundMountsList().stream())
+                .filter(found -> !found.getKeptVolume().isEmpty())
+                .forEach(volume -> kept.put(volume.getTarget(), volume));
+        return List.copyOf(kept.values());
+    }
+
+    /** The data that keeps the slot on one host. With the label for failovers, a user has said that all hosts share it. */
+    public static Optional<DataPlace> local(ClusterState state, Service service, long slot) {
+        if (FailoverLabel.LABEL.isIn(service.getSpec())) {
+            return Optional.empty();
+        }
+        return DataMount.of(state, service, slot).stream()
+                .flatMap(data -> of(state, service, data).stream())
+                .filter(place -> !place.getFound().getShared())
+                .findFirst()
+                .or(() -> unrecorded(state, service));
+    }
+
+    /** A kept volume that the service does not name yet. Once it does, the rules for local volumes apply. */
+    private static Optional<DataPlace> unrecorded(ClusterState state, Service service) {
+        return keptVolumes(state, service).stream()
+                .filter(volume -> !service.getKeptVolumesList().contains(volume))
+                .flatMap(volume -> started(state, service, 1)
+                        .limit(1)
+                        .filter(task ->
+                                state.nodesWithVolume(volume.getKeptVolume()).contains(task.getNodeId()))
+                        .map(task -> DataPlace.newBuilder()
+                                .setName(volume.getKeptVolume())
+                                .setNodeId(task.getNodeId())
+                                .setNodeName(NodeName.of(state, task.getNodeId()))
+                                .build()))
+                .findFirst();
+    }
+
+    /** The node that a task without a home should try first: where its slot was, or where another service has that data. */
+    public static Optional<String> preferredNode(ClusterState state, Service service, long slot) {
+        if (ServiceMounts.keepsVolumes(service.getSpec())) {
+            var last = started(state, service, slot)
+                    .findFirst()
+                    .filter(task -> hasAnonymousVolumes(task)
+                            || (!TaskStates.failed(task)
+                                    && task.getStatus().getContainer().getFoundMountsCount() > 0));
+            if (last.isPresent()) {
+                return last.map(Task::getNodeId);
+            }
+        }
+        return DataMount.of(state, service, slot).stream()
+                .filter(data -> data.hasSingleWriter(service.getSpec()))
+                .flatMap(data -> ofOthers(state, data))
+                .filter(place -> place.hasFound() && !place.getFound().getShared())
+                .map(DataPlace::getNodeId)
+                .findFirst();
+    }
+
+    private static boolean hasAnonymousVolumes(Task task) {
+        return task.getStatus().getContainer().getAnonymousVolumesCount() > 0;
+    }
+
+    /** What a node has to know of the data of a task that has not ended. */
+    public static Task assigned(ClusterState state, Task task) {
+        var service = state.service(task.getServiceId()).orElse(null);
+        if (service == null || TaskStates.extra(task)) {
+            return task;
+        }
+        boolean starts = task.getStatus().getState() != TaskState.TASK_RUNNING;
+        var mounts = starts ? DataMount.of(state, task) : List.<DataMount>of();
+        if (mounts.isEmpty() && !ServiceMounts.keepsVolumes(service.getSpec())) {
+            return task;
+        }
+        var told = task.toBuilder();
+        if (ServiceMounts.keepsVolumes(service.getSpec())) {
+            told.setKeepsVolumesOf(started(state, service, task.getSlot())
+                    .findFirst()
+                    .filter(last -> starts && last.getNodeId().equals(task.getNodeId()) && hasAnonymousVolumes(last))
+                    .orElse(task)
+                    .getId());
+        }
+        for (var data : mounts) {
+            // Whoever removes a service and its directory wants a new one.
+            of(state, service, data)
+                    .filter(place -> place.getFound().getShared()
+                            || (place.getNodeId().equals(task.getNodeId())
+                                    && place.getServiceId().equals(service.getId())))
+                    .ifPresent(place -> told.addExpectedMounts(
+                            place.getFound().toBuilder().setTarget(data.mount().getTarget())));
+        }
+        return told.build();
+    }
+
+    /** Why a task waits for the node of its data, and what a user can do. Empty if that node can take it. */
+    public static Optional<Explained> obstacle(ClusterState state, DataPlace place, ServiceRevision revision) {
+        var node = state.node(place.getNodeId());
+        var constraints = Constraints.of(revision.getTask().getPlacement().getConstraintsList());
+        String why;
+        if (node.isEmpty()) {
+            why = "was removed";
+        } else if (NodeEligibility.isDown(node)) {
+            why = "is down";
+        } else if (node.get().getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN) {
+            why = "is drained";
+        } else if (!constraints.matches(node.get())) {
+            why = "does not meet the constraints";
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(Explained.of(
+                Code.VOLUME_ELSEWHERE,
+                place.getName(),
+                "its data in " + place.getName() + " is on " + place.getNodeName() + ", which " + why + "; "
+                        + wayOut(place)));
+    }
+
+    public static String wayOut(DataPlace place) {
+        return "to start on another node, copy the files there, and run: muster volume forget " + reference(place);
+    }
+
+    /** What {@code volume forget} calls it. */
+    public static String reference(DataPlace place) {
+        return place.getName() + "@"
+                + VolumeOwner.parse(place.getOwner()).text().replaceFirst("[.]$", "");
+    }
+}
