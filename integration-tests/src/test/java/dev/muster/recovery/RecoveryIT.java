@@ -262,6 +262,11 @@ class RecoveryIT {
                 .doesNotContain("after-the-backup");
         Eventually.within(
                 SOON, () -> assertThat(swarm.nodes(SURVIVOR)).contains("node-4 Ready", "node-3 Ready Leader"));
+        assertThat(type(SURVIVOR, "muster service scale -d web=4").err()).contains("muster swarm confirm");
+        assertThat(webProcesses()).containsExactlyInAnyOrderElementsOf(processes);
+        assertThat(type(SURVIVOR, "muster swarm confirm").ok())
+                .contains("muster node rm")
+                .doesNotContain("Stops");
         type(SURVIVOR, "muster service scale -d web=4").ok();
         Eventually.within(SOON, () -> assertThat(webProcesses()).hasSize(4).containsAll(processes));
         processes = webProcesses();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,7 @@ class StorageIT {
     private final TestCluster cluster;
     private final Shop shop;
     private String passwords = "";
+    private Map<String, List<String>> backedUp = Map.of();
 
     StorageIT(TestCluster cluster) throws IOException {
         this.cluster = cluster;
@@ -208,8 +210,8 @@ class StorageIT {
 
     @Test
     @Order(8)
-    void twoCommandsBringEverythingBackAfterAllHostsAreLost() {
-        var before = shop.acknowledged();
+    void aRehearsalReadsTheBackupsAndChangesNothing() {
+        backedUp = shop.acknowledged();
         shop.type("docker pull busybox && docker tag busybox own:1 && muster image share --from node own:1")
                 .ok();
         shop.type("muster volume backup shop_db && muster swarm backup --to-target")
@@ -218,13 +220,43 @@ class StorageIT {
         List.of(3, 2, 1).forEach(host -> cluster.host("poweroff", host));
         cluster.outside("rm", "-rf", cluster.dir() + "/node-1").ok();
         cluster.host("start", 1);
+        var files = filesAtTarget();
 
-        shop.type("echo " + password("State") + " | muster swarm restore --advertise-addr " + cluster.address(1)
-                        + " --from " + shop.target())
-                .ok();
+        assertThat(shop.type("echo " + password("State") + " | muster swarm restore --advertise-addr "
+                                + cluster.address(1) + " --from " + shop.target())
+                        .ok())
+                .contains("muster swarm confirm");
+        cluster.host("poweroff", 1);
+        cluster.host("start", 1);
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("muster status").out()).contains("muster swarm confirm", "node-2 is down"));
 
+        assertThat(shop.type("muster backup ls shop_lite").lines()).hasSizeGreaterThan(1);
+        shop.type("muster volume restore --as rehearsed shop_lite").ok();
+        assertThat(shop.liteRows(1, "rehearsed")).containsAll(backedUp.get("lite"));
+        assertThat(shop.type("docker run --rm -v rehearsed:/data busybox ls /data")
+                        .lines())
+                .contains("db");
+        assertThat(shop.type("muster swarm backup --to-target").err()).contains("muster swarm confirm");
+        assertThat(shop.type("muster volume restore --missing").err()).contains("muster swarm confirm");
+        assertThat(shop.type("docker ps -aq -f name=shop_").ok()).isEmpty();
+        assertThat(filesAtTarget()).isEqualTo(files);
+    }
+
+    /** With the times of the directories, which also show a lock that has come and gone. */
+    private List<String> filesAtTarget() {
+        return cluster.outside("find", cluster.dir() + "/outside/backups", "-printf", "%p %s %T@\\n").lines().stream()
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    @Order(9)
+    void twoMoreCommandsBringEverythingBackAfterAllHostsAreLost() {
+        assertThat(shop.type("muster swarm confirm").ok()).contains("Starts tasks of: shop_db, shop_lite, shop_writer");
         shop.type("muster volume restore --missing").ok();
-        shop.requireWrites(1, before);
+        shop.requireWrites(1, backedUp);
         assertThat(shop.type("docker run --rm own:1 echo shared").ok()).isEqualTo("shared");
         assertThat(shop.type("muster image ls --shared --format '{{.Name}} {{.Copies}}'")
                         .ok())

@@ -77,6 +77,7 @@ class FlagEffectsTest {
             "backup target --yes",
             "node rm --yes",
             "stack rm --yes",
+            "swarm confirm --yes",
             "swarm init --yes",
             "swarm leave --yes",
             "swarm restore --yes",

@@ -232,6 +232,7 @@ final class SampleCluster {
         daemon.on(ClusterVolumeCalls.update(), "").on(ClusterVolumeCalls.detach(), "");
         daemon.on(ControlCalls.getNodeProgress(), "");
         daemon.on(StorageCalls.getBackupStatus(), "");
+        daemon.on(ControlCalls.confirmRestore(), "");
         daemon.on(StorageCalls.listStorage(), "volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }");
         daemon.on(ControlCalls.createUser(), "")
                 .on(ControlCalls.setRegistryLogin(), "")

@@ -9,6 +9,7 @@ import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.api.Sealed;
 import dev.muster.api.TargetSource;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -51,11 +52,22 @@ class SwarmRestoreTest {
     }
 
     @Test
+    void theConfirmationSaysWhatItDoes() {
+        daemon.on(ControlCalls.confirmRestore(), "effects: 'Starts tasks of: db'");
+
+        assertThat(daemon.run("swarm confirm --dry-run").out()).isEqualTo("Starts tasks of: db\n");
+        assertThat(daemon.onTerminal("swarm confirm", "n").err()).contains("cancelled");
+        assertThat(daemon.run("swarm confirm").out()).startsWith("Starts tasks of: db\nThe restore is confirmed.");
+    }
+
+    @Test
     void uploadsStandardInput() throws IOException {
         daemon.stream(NodeCalls.restoreUpload(), "{}", RESTORED);
         String backup = "x".repeat(600_000);
         Run run = daemon.run("swarm restore --advertise-addr 10.0.0.1 -", backup);
-        assertThat(run.out()).contains("current node (n1) is now its only manager", "2 services and 3 nodes");
+        assertThat(run.out())
+                .contains(
+                        "current node (n1) is now its only manager", "2 services and 3 nodes", "muster swarm confirm");
         var sent = uploaded();
         assertThat(sent.getFirst().getRestore().getAdvertiseAddress()).isEqualTo("10.0.0.1");
         assertThat(data(sent).toStringUtf8()).isEqualTo(backup);

@@ -270,7 +270,12 @@ final class ManagerConnection {
 
     /** The message to store for the next process, with the address that the networks actually use. */
     private SessionMessage remembered(SessionMessage message) {
-        var kept = message.toBuilder().clearSessionId();
+        var kept = message.toBuilder().clearSessionId().clearUnconfirmedRestore();
+        if (message.getUnconfirmedRestore()) {
+            var before = parts.memory().session();
+            kept.clearFloatingAddresses().addAllFloatingAddresses(before.getFloatingAddressesList());
+            kept.clearFencedHosts().addAllFencedHosts(before.getFencedHostsList());
+        }
         if (!config.dataPathAddress().isEmpty()) {
             kept.getNodeBuilder().getStatusBuilder().setAddress(config.dataPathAddress());
         }

@@ -211,7 +211,7 @@ public final class VolumeBackups {
             requireSpace(StorageLayout.create(incoming), needed);
             for (var one : chosen.entrySet()) {
                 var directory = layout.incoming(work.getOperationId(), one.getKey());
-                restic.restore(one.getValue(), directory, true);
+                restic.restore(one.getValue(), directory, !work.getFetch().getNoLock());
                 // As that of any volume: mapped users must get through it.
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx-----x"));
                 if (!Files.isDirectory(directory.resolve(StorageLayout.CONTENT), LinkOption.NOFOLLOW_LINKS)) {

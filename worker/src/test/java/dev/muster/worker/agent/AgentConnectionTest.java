@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Durations;
 import dev.muster.api.FeatureLevel;
+import dev.muster.api.FloatingAddress;
 import dev.muster.api.Peer;
 import dev.muster.api.TrustRule;
 import dev.muster.host.Sleep;
@@ -88,6 +89,26 @@ class AgentConnectionTest {
         node.restart();
 
         assertThat(node.agent.trustRules()).containsExactly(rule);
+    }
+
+    @Test
+    void takesNoFloatingAddressFromAnUnconfirmedRestore() throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        var journal = node.lab.services.journal();
+
+        manager.tell(manager.message()
+                .setUnconfirmedRestore(true)
+                .addFloatingAddresses(FloatingAddress.getDefaultInstance())
+                .addTrustRules(TrustRule.newBuilder().setPattern("*")));
+
+        await(
+                "saved",
+                () -> journal.session()
+                        .filter(saved -> saved.getTrustRulesCount() > 0)
+                        .isPresent());
+        assertThat(journal.session().orElseThrow().getFloatingAddressesList()).isEmpty();
     }
 
     @Test

@@ -44,7 +44,7 @@ final class StateQuestions {
                     invocation,
                     List.of(
                             self.getHostname() + " becomes the only manager of a cluster with " + state + ".",
-                            "Later changes of services, secrets and configs are lost: nodes that reconnect stop the"
+                            "Later changes of services, secrets and configs are lost. After `muster swarm confirm`, nodes stop the"
                                     + " tasks that this state does not have. The data in volumes stays as it is."),
                     "Restore the cluster?");
         }

@@ -35,6 +35,12 @@ public final class SwarmCommands {
                         "Back up the cluster's state to a file or the backup target",
                         SwarmBackup::backupFlags,
                         SwarmBackup::backup),
+                Command.of(
+                        "confirm",
+                        "[OPTIONS]",
+                        "Let a restored cluster start and stop tasks, and make backups",
+                        SwarmRestore::confirmFlags,
+                        SwarmRestore::confirm),
                 Command.of("init", "[OPTIONS]", "Create a cluster", SwarmInit::flags, SwarmInit::run),
                 Command.of(
                         "join", "[OPTIONS] HOST:PORT", "Join a cluster", SwarmCommands::joinFlags, SwarmCommands::join),

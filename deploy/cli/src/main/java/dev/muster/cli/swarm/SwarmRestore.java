@@ -2,11 +2,14 @@ package dev.muster.cli.swarm;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.BackupHeader;
+import dev.muster.api.ConfirmRestoreRequest;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
+import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
 import dev.muster.api.text.LetterCase;
+import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Consent;
 import dev.muster.cli.command.Invocation;
@@ -25,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -73,8 +77,32 @@ final class SwarmRestore {
                     + " services and " + response.getNodes()
                     + " nodes from the backup; nodes that know this address reconnect automatically, and the"
                     + " others must join again.");
+            invocation.print(
+                    "It starts and stops nothing, and writes nothing to the backup target. Unless this is a rehearsal, run: muster swarm confirm");
         }
         response.getWarningsList().forEach(invocation::warn);
+    }
+
+    static Flags confirmFlags() {
+        return Consent.addTo(new Flags()).bool("dry-run", "Only show what would stop and start");
+    }
+
+    static void confirm(Invocation invocation) {
+        var plan = invocation.call(
+                ControlCalls.confirmRestore(),
+                ConfirmRestoreRequest.newBuilder().setDryRun(true).build());
+        plan.getEffectsList().forEach(line -> invocation.print(ShownText.line(line)));
+        if (invocation.is("dry-run")) {
+            return;
+        }
+        if (Consent.isNeeded(invocation)) {
+            Consent.require(
+                    invocation,
+                    List.of("If the cluster of the backup still runs elsewhere, do not go on."),
+                    "Confirm the restore?");
+        }
+        invocation.call(ControlCalls.confirmRestore(), ConfirmRestoreRequest.getDefaultInstance());
+        invocation.print("The restore is confirmed. `muster status` shows what is left to do.");
     }
 
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request) {

@@ -8,6 +8,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.host.FileTrees;
 import dev.muster.host.ProgramFailure;
 import dev.muster.manager.ManagerConfig;
+import dev.muster.manager.assembly.recovery.StateSaves;
 import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.backup.TargetCredentials;
@@ -71,11 +72,11 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
     }
 
     /**
-     * Adds a state's file and its shared images to the repository, and returns what is wrong with the images.
+     * Adds a state's file and its shared images to the repository.
      *
      * @param prune whether to apply the retention to the snapshots of its cluster
      */
-    Optional<String> send(
+    StateSaves.Sent send(
             Repository repository, Path file, ClusterState state, String manager, Instant at, boolean prune) {
         var clusterId = state.cluster().orElseThrow().getId();
         var version = DataVersion.newBuilder()
@@ -90,20 +91,20 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                     new Snapshot("", at, clusterId, manager, version),
                     false);
             var problem = sendImages(new ImageBackups(restic, store(), clusterId), state, manager, at);
-            if (prune) {
+            var epochs = StateEpochs.of(restic.snapshots(), clusterId);
+            var otherWriterAt = epochs.otherWriterAt(version.getId(), at);
+            if (prune && otherWriterAt.isEmpty()) {
                 // The lock of a leader that has died would keep the next states waiting.
-                prune(restic.withoutWaiting(), clusterId, problem.isEmpty());
+                prune(restic.withoutWaiting(), clusterId, epochs.upTo(version.getId()), problem.isEmpty());
             }
-            return problem;
+            return new StateSaves.Sent(problem, otherWriterAt);
         });
     }
 
     /** @param images false if an old snapshot may have the last copy of an image */
-    private void prune(Restic restic, String clusterId, boolean images) throws InterruptedException {
+    private void prune(Restic restic, String clusterId, List<Snapshot> states, boolean images)
+            throws InterruptedException {
         try {
-            var states = restic.snapshots().stream()
-                    .filter(one -> one.series().equals(clusterId))
-                    .toList();
             var last = Restic.newest(states, Instant.MAX, STATE);
             if (!latest(last, states).equals(last)) {
                 throw new WorkFailure("some were made with a wrong clock, and restic would keep those");
@@ -193,13 +194,28 @@ public record ResticRepositories(Path dataDir, String nodeId) implements Reposit
                     .filter(one -> !ImageBackups.isOfImages(one))
                     .toList();
             var last = Restic.newest(states, notAfter, STATE);
-            restic.restore(from.hasNotAfter() ? last : latest(last, states), directory, false);
+            restic.restore(from.hasNotAfter() ? last : undisputed(latest(last, states), states), directory, false);
             return directory;
         });
         try (var files = Files.list(directory)) {
             return files.findFirst()
                     .orElseThrow(() -> ControlFailure.invalid("the snapshot in " + state.getAddress() + " is empty"));
         }
+    }
+
+    private static Snapshot undisputed(Snapshot latest, List<Snapshot> states) {
+        var other = StateEpochs.of(states, latest.series()).overlapping(StateEpochs.epoch(latest));
+        if (other.isPresent()) {
+            throw new WorkFailure(
+                    "two clusters have sent their states to this target, as after a restore while the first"
+                            + " one kept running. Choose the earlier cluster with " + choice(other.get())
+                            + ", or the restored one with " + choice(latest));
+        }
+        return latest;
+    }
+
+    private static String choice(Snapshot state) {
+        return "--at " + state.at() + " (from " + state.node() + ")";
     }
 
     /** The latest state of the same cluster, whatever the clocks have said. A snapshot without a version has only its time. */

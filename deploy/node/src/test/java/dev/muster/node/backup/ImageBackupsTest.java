@@ -1,6 +1,7 @@
 package dev.muster.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Blob;
 import dev.muster.api.Cluster;
@@ -9,6 +10,7 @@ import dev.muster.api.Repository;
 import dev.muster.api.SharedImage;
 import dev.muster.api.SharedName;
 import dev.muster.api.TargetSource;
+import dev.muster.api.Timestamps;
 import dev.muster.blob.BlobStore;
 import dev.muster.host.SearchPath;
 import dev.muster.manager.control.backup.TargetAddress;
@@ -119,7 +121,9 @@ class ImageBackupsTest {
 
     private Optional<String> send(ClusterState state, int second) throws IOException {
         var file = Files.writeString(root.resolve(second + ".backup"), "state " + second);
-        return on("old").send(repository, file, state, "m1", START.plusSeconds(second), true);
+        return on("old")
+                .send(repository, file, state, "m1", START.plusSeconds(second), true)
+                .lacking();
     }
 
     private long layersAtTarget() throws IOException {
@@ -143,6 +147,31 @@ class ImageBackupsTest {
 
         assertThat(on("new").fetch(source, Files.createDirectory(root.resolve("fetched"))))
                 .hasContent("state 1");
+    }
+
+    @Test
+    void doesNotGuessBetweenTwoClustersThatHaveBothKeptWriting() throws Exception {
+        var real = sharing(layer(1));
+        var drill = new ChangeSetBuilder(START, "test")
+                .update(real.cluster().orElseThrow().toBuilder().setEpoch(7).build())
+                .appliedTo(real);
+        send(real, 0);
+        send(drill, 1);
+        assertThat(on("new").fetch(source, Files.createDirectory(root.resolve("first"))))
+                .hasContent("state 1");
+
+        var file = Files.writeString(root.resolve("2.backup"), "state 2");
+        assertThat(on("old")
+                        .send(repository, file, real, "m1", START.plusSeconds(2), true)
+                        .otherWriterAt())
+                .contains(START.plusSeconds(1));
+
+        assertThatThrownBy(() -> on("new").fetch(source, root.resolve("second")))
+                .hasMessageContaining("earlier cluster with --at " + START.plusSeconds(2));
+        var chosen = source.toBuilder()
+                .setNotAfter(Timestamps.of(START.plusSeconds(2)))
+                .build();
+        assertThat(on("new").fetch(chosen, root.resolve("third"))).hasContent("state 2");
     }
 
     @Test

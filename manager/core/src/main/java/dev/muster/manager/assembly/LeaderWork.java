@@ -27,6 +27,7 @@ import dev.muster.manager.control.sops.Sops;
 import dev.muster.manager.image.loop.ImageReconciler;
 import dev.muster.manager.image.loop.LoginRenewer;
 import dev.muster.manager.image.registry.LoginCheck;
+import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.JobRunner;
 import dev.muster.manager.loop.LeaderJob;
 import dev.muster.manager.loop.LeaderTerm;
@@ -47,12 +48,17 @@ import dev.muster.manager.orchestrator.update.CanaryReconciler;
 import dev.muster.manager.route.certificates.CertificateRenewer;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.security.ca.RootRotationLoop;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.storage.loop.CsiReconciler;
+import dev.muster.manager.storage.loop.OperationReconciler;
 import dev.muster.manager.storage.loop.StorageLoops;
 import dev.muster.manager.upgrade.ClusterUpgrade;
 import dev.muster.pki.TlsContexts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Everything that runs while this manager leads. It is registered with the term and ends with the term. */
@@ -69,6 +75,8 @@ record LeaderWork(
         UsageStore usages,
         HealthCache health,
         FirstTerm firstTerm) {
+    private static final Duration CONFIRMATION_CHECK = Duration.ofMillis(250);
+
     void begin(LeaderTerm term) {
         var levels = new ManagerLevels(members, config.featureLevel(), tls, context.loops());
         new ClusterUpgrade(
@@ -82,21 +90,7 @@ record LeaderWork(
 
     private void serve(LeaderTerm term) {
         dispatcher.expectHosts(term);
-        Stream.of(
-                        Orchestrators.loops(),
-                        Allocators.loops(),
-                        Schedulers.loops(),
-                        StorageLoops.loops(),
-                        List.of(
-                                new CsiReconciler(),
-                                new ImageReconciler(),
-                                new RootRotationLoop(),
-                                new DeployReconciler(),
-                                new ManagerCountReconciler(),
-                                new AddressReconciler(),
-                                new CanaryReconciler(usages.countCanaries()::of)))
-                .flatMap(List::stream)
-                .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
+        register(term, LeaderWork::runsUnconfirmed);
         tasks.begin(term);
         var clock = context.sources().clock();
         var loops = context.loops();
@@ -116,12 +110,56 @@ record LeaderWork(
         var handover = new DiskHandover(term, members, members, tls, loops);
         handover.begin();
         usages.watchDisks(() -> handover.diskHangs() ? Map.of(nodeId, hungDisk()) : Map.of());
-        new Autoscaler(usages).begin(term, clock);
-        JobRunner.begin(term, jobs(term, handover), context.sources(), context.meters());
+        whenConfirmed(term, () -> {
+            register(term, loop -> !runsUnconfirmed(loop));
+            new Autoscaler(usages).begin(term, clock);
+            JobRunner.begin(term, jobs(term, handover), context.sources(), context.meters());
+        });
         logs.begin(term);
         // After the logs, which agents ask for as soon as they are registered.
         dispatcher.begin(term, loops);
         firstTerm.markStarted();
+    }
+
+    private void register(LeaderTerm term, Predicate<ControlLoop> which) {
+        Stream.of(
+                        Orchestrators.loops(),
+                        Allocators.loops(),
+                        Schedulers.loops(),
+                        StorageLoops.loops(),
+                        List.of(
+                                new CsiReconciler(),
+                                new ImageReconciler(),
+                                new RootRotationLoop(),
+                                new DeployReconciler(),
+                                new ManagerCountReconciler(),
+                                new AddressReconciler(),
+                                new CanaryReconciler(usages.countCanaries()::of)))
+                .<ControlLoop>flatMap(List::stream)
+                .filter(which)
+                .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
+    }
+
+    /** All that a restored cluster needs to keep its managers working, and to read the backups of volumes. */
+    private static boolean runsUnconfirmed(ControlLoop loop) {
+        return loop instanceof OperationReconciler
+                || loop instanceof ImageReconciler
+                || loop instanceof RootRotationLoop
+                || loop instanceof ManagerCountReconciler;
+    }
+
+    /** At once, unless the cluster was restored and waits for a user. */
+    private static void whenConfirmed(LeaderTerm term, Runnable begin) {
+        BooleanSupplier waits = () -> {
+            boolean unconfirmed = UnconfirmedRestores.isIn(term.states().current());
+            if (!unconfirmed) {
+                term.ifOpen(begin);
+            }
+            return unconfirmed;
+        };
+        if (waits.getAsBoolean()) {
+            term.repeat("restore", CONFIRMATION_CHECK, waits);
+        }
     }
 
     private LowDisk hungDisk() {

@@ -4,6 +4,7 @@ import dev.muster.api.ServiceTraffic;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.backup.BackupTargets;
 import dev.muster.manager.control.backup.Repositories;
+import dev.muster.manager.control.backup.Restores;
 import dev.muster.manager.control.backup.StateRecords;
 import dev.muster.manager.control.container.AddressChecks;
 import dev.muster.manager.control.container.ContainerCalls;
@@ -79,6 +80,7 @@ public record Control(
         Clusters clusters,
         BackupTargets targets,
         StateRecords stateRecords,
+        Restores restores,
         Deliveries deliveries,
         Nodes nodes,
         Services services,
@@ -147,10 +149,12 @@ public record Control(
         var recent = new RecentLookups(clock);
         var sops = new Sops(environment);
         var stacks = new Stacks(transactions, pins, clock, random);
+        var disks = new NodeDisks(transactions, nodes);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), clock, secureRandom),
                 new BackupTargets(transactions, repositories, clock, secureRandom),
                 new StateRecords(transactions),
+                new Restores(transactions, disks::contents),
                 new Deliveries(transactions, senders, clock),
                 new Nodes(transactions, clock),
                 new Services(transactions, pins.through(recent, false), clock, random),
@@ -168,7 +172,7 @@ public record Control(
                 new Volumes(transactions, nodes),
                 new VolumeOperations(transactions, clock, random),
                 new ClusterVolumeRequests(transactions),
-                new NodeDisks(transactions, nodes),
+                disks,
                 new PortProbes(transactions, nodes),
                 stacks,
                 new Following(transactions, stacks, new Git(environment, clock), sops, secureRandom),

@@ -16,6 +16,7 @@ import dev.muster.api.text.LetterCase;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.StandbyNodes;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -154,12 +155,14 @@ public final class StorageAssignments {
                 work.setReceive(receive(state, operation, copying ? ReceiveWork.Mode.AHEAD : ReceiveWork.Mode.LAST));
             case STANDBY -> work.setReceive(receive(state, operation, ReceiveWork.Mode.STANDBY));
             case RESTORE -> {
-                if (!copying) {
-                    work.setInstall(InstallWork.getDefaultInstance());
-                } else if (operation.hasNotAfter()) {
-                    work.getFetchBuilder().setRepository(repository).setNotAfter(operation.getNotAfter());
+                if (copying) {
+                    var fetch =
+                            work.getFetchBuilder().setRepository(repository).setNoLock(UnconfirmedRestores.isIn(state));
+                    if (operation.hasNotAfter()) {
+                        fetch.setNotAfter(operation.getNotAfter());
+                    }
                 } else {
-                    work.getFetchBuilder().setRepository(repository);
+                    work.setInstall(InstallWork.getDefaultInstance());
                 }
             }
             case PROMOTE -> work.getInstallBuilder().setStandby(true);

@@ -2,6 +2,7 @@ package dev.muster.manager.storage;
 
 import static dev.muster.manager.storage.SimulatedDisks.VOLUME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.NodeState;
@@ -9,6 +10,7 @@ import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UnconfirmedRestore;
 import dev.muster.api.VolumeBackup;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.VolumeAdvice;
@@ -23,6 +25,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The managers return with a state that is older than some disks and backups. */
 class RestoredManagersTest extends DiskScenario {
+    @Test
+    void beforeTheConfirmationABackupCanOnlyBeReadUnderANewNameAndWithoutALock() {
+        var home =
+                deploy(StorageCluster.mounting(Specs.replicated("db", 1), VOLUME, Map.of("muster.backup", "@yearly")));
+        backUp();
+        var added = cluster.other(home.node);
+        var restore = UnconfirmedRestore.newBuilder().addNodes(home.node);
+        simulation.replace(cluster.state().cluster().orElseThrow().toBuilder()
+                .setUnconfirmedRestore(restore)
+                .build());
+        var inPlace = RestoreVolumeRequest.newBuilder().setName(VOLUME).build();
+        var copy = inPlace.toBuilder().setNewName("copy");
+
+        assertThatThrownBy(this::backUp).hasMessageContaining("muster swarm confirm");
+        assertThatThrownBy(() -> cluster.calls.restore(inPlace)).hasMessageContaining("muster swarm confirm");
+        assertThatThrownBy(() -> cluster.calls.restore(copy.setNode(home.node).build()))
+                .hasMessageContaining("muster swarm confirm");
+        cluster.calls.restore(copy.setNode(added).build());
+        simulation.settle();
+
+        assertThat(cluster.work(added))
+                .singleElement()
+                .matches(work -> work.getFetch().getNoLock());
+    }
+
     @Test
     void restoredManagersAdviseAVolumeThatWasMadeAnew() {
         var home = deploy(database("10s"));

@@ -25,6 +25,8 @@ import static dev.muster.rpc.UserRole.VIEWER;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.muster.api.*;
+import dev.muster.api.ConfirmRestoreRequest;
+import dev.muster.api.ConfirmRestoreResponse;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -49,6 +51,10 @@ public final class ControlCalls {
 
     public static Call<UpdateClusterRequest, UpdateClusterResponse> updateCluster() {
         return call("UpdateCluster", ADMIN, CLUSTER, UpdateClusterRequest.parser(), UpdateClusterResponse.parser());
+    }
+
+    public static Call<ConfirmRestoreRequest, ConfirmRestoreResponse> confirmRestore() {
+        return call("ConfirmRestore", ADMIN, CLUSTER, ConfirmRestoreRequest.parser(), ConfirmRestoreResponse.parser());
     }
 
     public static Call<GetUnlockKeyRequest, GetUnlockKeyResponse> getUnlockKey() {

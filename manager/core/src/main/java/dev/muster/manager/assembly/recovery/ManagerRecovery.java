@@ -61,7 +61,7 @@ public final class ManagerRecovery {
     }
 
     /**
-     * Prepares an empty directory for the only manager of the cluster in a backup.
+     * Prepares an empty directory for the only manager of the cluster in a backup. That cluster waits for a confirmation.
      *
      * @param self the new node
      * @throws ManagerFailure if the directory cannot be written
@@ -73,7 +73,7 @@ public final class ManagerRecovery {
             begin(
                     config,
                     self,
-                    contents.state(),
+                    SoleManager.unconfirmed(contents.state(), sources.clock().instant()),
                     contents.header().getIndex(),
                     ClusterSpec.getDefaultInstance(),
                     keys,

@@ -8,6 +8,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UnconfirmedRestore;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
@@ -80,6 +81,20 @@ public final class SoleManager {
                             image.toBuilder().addAwaited(survivor.nodeId()).build()));
         }
         return apply(state, changes);
+    }
+
+    /** The state of a backup, marked as waiting for a user's confirmation. Call it before the new manager is added. */
+    public static ClusterState unconfirmed(ClusterState state, Instant now) {
+        var changes = new ChangeSetBuilder(now, ORIGIN);
+        var restore = UnconfirmedRestore.newBuilder()
+                .setAt(Timestamps.of(now))
+                .addAllNodes(state.nodes().keySet());
+        return state.cluster()
+                .map(cluster -> changes.update(cluster.toBuilder()
+                                .setUnconfirmedRestore(restore)
+                                .build())
+                        .appliedTo(state))
+                .orElse(state);
     }
 
     /**

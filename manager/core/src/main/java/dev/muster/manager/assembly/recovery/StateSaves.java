@@ -9,6 +9,7 @@ import dev.muster.api.volume.StorageFailures;
 import dev.muster.manager.control.backup.StateRecords;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.storage.UnsentChanges;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -43,9 +44,22 @@ public final class StateSaves {
 
     /** Adds a state's file and its shared images to a repository; throws {@link ControlFailure}. */
     public interface Sender {
-        /** Returns what is wrong with the images, if only the file has arrived whole. */
-        Optional<String> send(
-                Repository repository, Path file, ClusterState state, String manager, Instant at, boolean prune);
+        Sent send(Repository repository, Path file, ClusterState state, String manager, Instant at, boolean prune);
+    }
+
+    /**
+     * The file has arrived whole.
+     *
+     * @param lacking what is wrong with the images
+     * @param otherWriterAt when another epoch of the cluster last sent its state there, if it still does
+     */
+    public record Sent(Optional<String> lacking, Optional<Instant> otherWriterAt) {
+        BackupTarget.Builder into(BackupTarget.Builder target) {
+            return otherWriterAt
+                    .map(Timestamps::of)
+                    .map(target::setOtherWriterAt)
+                    .orElseGet(target::clearOtherWriterAt);
+        }
     }
 
     private final SavedStates files;
@@ -91,7 +105,7 @@ public final class StateSaves {
         }
         var cluster = state.cluster().get();
         var target = cluster.getBackupTarget();
-        boolean sends = leads && cluster.hasBackupTarget();
+        boolean sends = leads && cluster.hasBackupTarget() && !UnconfirmedRestores.isIn(state);
         boolean changed = sends && isChangeDue(state, target);
         if (isWithin(START_DELAY, started)
                 && !changed
@@ -162,16 +176,19 @@ public final class StateSaves {
         if (!cluster.hasBackupTarget()) {
             return Optional.of("the cluster has no backup target: set one with 'muster backup target ADDRESS'");
         }
+        if (UnconfirmedRestores.isIn(state)) {
+            return Optional.of(UnconfirmedRestores.REFUSAL);
+        }
         var target = cluster.getBackupTarget();
         var at = clock.instant();
         unsent = false;
         lastSend = at;
         boolean prune = sendsSincePruning >= SENDS_PER_PRUNING || !isWithin(INTERVAL, pruned);
-        Optional<String> lacking;
+        Sent sent;
         try {
             var file = files.outgoing(state, at);
             try {
-                lacking = sender.send(target.getState(), file, state, hostname, at, prune);
+                sent = sender.send(target.getState(), file, state, hostname, at, prune);
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -183,19 +200,21 @@ public final class StateSaves {
         }
         pruned = prune ? at : pruned;
         sendsSincePruning = prune ? 1 : sendsSincePruning + 1;
-        if (lacking.isPresent()) {
+        if (sent.lacking().isPresent()) {
             sentWithoutImages++;
-            var failure = failure("the backup is incomplete: " + lacking.get());
+            var failure = failure("the backup is incomplete: " + sent.lacking().get());
             records.sent(
                     target,
-                    stored -> stored.setStateFailure(StorageFailures.after(stored.getStateFailure(), failure))
+                    stored -> sent.into(stored)
+                            .setStateFailure(StorageFailures.after(stored.getStateFailure(), failure))
                             .setStateVersion(state.version()));
             return Optional.of(failure.getMessage());
         }
         sentWithoutImages = 0;
         records.sent(
                 target,
-                stored -> stored.setStateSentAt(Timestamps.of(at))
+                stored -> sent.into(stored)
+                        .setStateSentAt(Timestamps.of(at))
                         .setStateVersion(state.version())
                         .clearStateFailure());
         logged = "";

@@ -67,6 +67,7 @@ public record Calls(Control control, HttpCaller caller) {
     static {
         on(ControlCalls.getCluster(), (control, q) -> control.clusters().get(q));
         on(ControlCalls.updateCluster(), (control, q) -> control.clusters().update(q));
+        on(ControlCalls.confirmRestore(), (control, q) -> control.restores().confirm(q));
         on(ControlCalls.getUnlockKey(), (control, q) -> control.clusters().unlockKey(q));
         on(StorageCalls.setBackupTarget(), (control, q) -> control.targets().set(q));
         on(StorageCalls.getBackupTarget(), (control, q) -> control.targets().get(q));

@@ -4,6 +4,7 @@ import dev.muster.api.Names;
 import dev.muster.api.Secret;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.RestoreCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.monitoring.notify.NotificationQueue;
 import dev.muster.manager.monitoring.notify.Receivers;
@@ -38,6 +39,7 @@ public record Deliveries(Transactions transactions, Senders senders, InstantSour
      */
     public void testNotification() {
         var state = transactions.read();
+        RestoreCheck.requireConfirmed(state);
         var spec = Lookup.cluster(state).getSpec();
         var sent = new LinkedHashMap<Secret, FutureTask<Optional<Webhooks.Failure>>>();
         for (var name : ClusterSettings.receivers(spec)) {

@@ -122,6 +122,7 @@ public final class Transactions {
     private <T> T checked(Writer.Decision<T> decision, boolean dryRun, Function<Writer.Decision<T>, T> runner) {
         Writer.Decision<T> reported = (state, changes) -> computing.run(() -> {
             var result = decision.decide(state, changes);
+            RestoreCheck.check(state, changes);
             report.get().decided(state, changes, dryRun);
             return result;
         });

@@ -17,6 +17,7 @@ import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.storage.CopyGap;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
@@ -82,7 +83,11 @@ record RecoveryRequests(NewOperations operations) {
     private void restoreAsNew(RestoreVolumeRequest request, Volume source, String nodeId) {
         var volume = operations.finder.fresh(request.getNewName());
         var group = operations.finder.group(volume);
-        var beside = placeOfOthers(group)
+        var beside = operations.state.managers().keySet().stream()
+                .filter(id -> UnconfirmedRestores.isIn(operations.state)
+                        && !UnconfirmedRestores.leavesAlone(operations.state, id))
+                .findFirst()
+                .or(() -> placeOfOthers(group))
                 .or(() -> Optional.of(source.getHome())
                         .filter(id -> Operations.obstacle(operations.state, id).isEmpty()
                                 && works(id)

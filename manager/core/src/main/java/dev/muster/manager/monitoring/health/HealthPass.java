@@ -236,6 +236,7 @@ final class HealthPass {
         });
         replace(
                 found,
+                Topic.RESTORE,
                 Topic.SAVED_STATE,
                 Topic.SENT_STATE,
                 Topic.PRUNING,

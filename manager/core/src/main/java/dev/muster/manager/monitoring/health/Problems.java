@@ -11,6 +11,7 @@ public final class Problems {
     /** What fails comes first. Then causes come before their effects, which is the order of the topics. */
     static final Comparator<HealthProblem> WORST_FIRST = Comparator.comparing(
                     (HealthProblem problem) -> !isFailing(problem))
+            .thenComparing(problem -> problem.getTopic() != Topic.RESTORE)
             .thenComparing(HealthProblem::getTopic)
             .thenComparing(problem -> Timestamps.instant(problem.getSince()))
             .thenComparing(HealthProblem::getName);

@@ -97,7 +97,7 @@ public final class Recovery {
             case BACKUP -> volume.flatMap(Recovery::backup);
             case STANDBY -> Optional.of("has a recent standby copy again");
             case FAILOVER -> FailoverHealth.recovery(health, id, attempt);
-            case LOSS, FAILED_OVER -> Optional.empty();
+            case LOSS, FAILED_OVER, RESTORE -> Optional.empty();
             case SAVED_STATE ->
                 Optional.of(state.managers().containsKey(id) ? "was saved" : "is no longer saved on that node");
             case SENT_STATE -> atTarget(state, target.hasStateSentAt(), "was sent to the backup target");

@@ -12,12 +12,14 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.Volume;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.StorageFailures;
+import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.query.ImageHealth;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.text.Age;
 import dev.muster.manager.text.Words;
@@ -42,7 +44,34 @@ public final class StorageHealth {
                         .build());
             }
         });
+        if (cluster.hasUnconfirmedRestore()) {
+            var since = cluster.getUnconfirmedRestore().getAt();
+            problems.add(Problems.of(
+                            Topic.RESTORE,
+                            cluster.getId(),
+                            Mark.BAD,
+                            since,
+                            "The cluster",
+                            "was restored, and is not confirmed yet")
+                    .setWhy("It starts and stops nothing, and writes nothing to the backup target.")
+                    .setFix("Unless this is a rehearsal, run: " + UnconfirmedRestores.COMMAND)
+                    .build());
+        }
         var target = cluster.getBackupTarget();
+        if (target.hasOtherWriterAt()) {
+            problems.add(Problems.of(
+                            Topic.SENT_STATE,
+                            cluster.getId() + "/shared",
+                            Mark.BAD,
+                            target.getOtherWriterAt(),
+                            "The state",
+                            "shares its backup target with a second cluster")
+                    .setWhy("One was restored from the other, and their backups get mixed. The other one last wrote at "
+                            + StorageOperations.time(target.getOtherWriterAt()) + ".")
+                    .setFix(
+                            "Shut one down, or give it another target. This problem ends a day after the other's last write.")
+                    .build());
+        }
         if (target.hasStateFailure()) {
             var text = "could not be sent to the backup target";
             problems.add(failed(Topic.SENT_STATE, cluster.getId(), "The state", text, target.getStateFailure())

@@ -5,6 +5,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.text.ShownText;
 import dev.muster.manager.monitoring.notify.Webhooks;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.state.settings.ClusterSettings;
 import dev.muster.manager.text.Words;
 import java.io.IOException;
@@ -103,6 +104,7 @@ public final class OutageNotifier implements AutoCloseable {
                     .map(node -> node.getDescription().getHostname())
                     .orElse("");
             var secrets = ClusterSettings.receivers(spec).stream()
+                    .filter(_ -> !UnconfirmedRestores.isIn(state))
                     .flatMap(receiver -> state.secretNamed(receiver).stream())
                     .toList();
             setting = new Setting(secrets, Webhooks.prefix(spec), "Manager " + (name.isEmpty() ? nodeId : name));

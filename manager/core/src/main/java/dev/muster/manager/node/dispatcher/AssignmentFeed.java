@@ -4,6 +4,7 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.KnownTable;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -210,11 +211,15 @@ final class AssignmentFeed implements StopOrder.Listener {
     }
 
     private boolean due() {
-        return complete || items.marked() || tables.marked() || routes().differsFrom(sentRoutes);
+        return complete
+                ? !UnconfirmedRestores.leavesAlone(target.state(), nodeId)
+                : items.marked() || tables.marked() || routes().differsFrom(sentRoutes);
     }
 
     private RouteTable routes() {
-        return target.routes().forNode(target.state(), nodeId);
+        return UnconfirmedRestores.isIn(target.state())
+                ? RouteTable.EMPTY
+                : target.routes().forNode(target.state(), nodeId);
     }
 
     /** The changes of the node's own items and of its routes. They count as sent from now on. */
@@ -228,7 +233,7 @@ final class AssignmentFeed implements StopOrder.Listener {
     private void signalIfDue() {
         if (due()) {
             signalled.signalAll();
-        } else {
+        } else if (!complete) {
             reached();
         }
     }

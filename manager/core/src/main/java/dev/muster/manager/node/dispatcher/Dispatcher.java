@@ -25,6 +25,7 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.proposal.Proposer;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -291,7 +292,7 @@ final class Dispatcher implements AutoCloseable {
                         .filter(name -> !VolumeRecords.isNeeded(state, name))
                         .toList())
                 .addAllNeeded(report.getExpiredList().stream()
-                        .filter(name -> CopyList.areNeeded(state, name, nodeId))
+                        .filter(name -> UnconfirmedRestores.isIn(state) || CopyList.areNeeded(state, name, nodeId))
                         .toList())
                 .build();
     }

@@ -43,6 +43,7 @@ final class SessionMessages {
             message.setRootCaPem(cluster.getRootCa().getCertificatePem());
             message.setDataPathPort(ClusterSettings.dataPathPort(cluster));
             message.addAllTrustRules(cluster.getTrustRulesList());
+            message.setUnconfirmedRestore(cluster.hasUnconfirmedRestore());
             if (cluster.getSpec().hasLogDriver()) {
                 message.setDefaultLogDriver(cluster.getSpec().getLogDriver());
             }

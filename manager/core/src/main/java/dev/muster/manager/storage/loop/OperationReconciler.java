@@ -12,6 +12,7 @@ import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import dev.muster.manager.storage.OperationStep;
 import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.Startup;
@@ -27,7 +28,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Begins waiting operations in the order of their age, and takes the others through their steps. */
-final class OperationReconciler implements ControlLoop {
+public final class OperationReconciler implements ControlLoop {
     /** How many ended operations stay for the users who asked for them. */
     private static final int KEPT = 100;
 
@@ -58,7 +59,9 @@ final class OperationReconciler implements ControlLoop {
             return Decision.NOTHING;
         }
         var changeSets = new ArrayList<ChangeSet>();
-        var active = Operations.active(state);
+        var active = Operations.active(state).stream()
+                .filter(one -> UnconfirmedRestores.allows(state, one))
+                .toList();
         for (int i = 0; i < active.size(); i++) {
             var changes = new ChangeSetBuilder(now, name());
             new OperationStep(state, active.get(i), changes, random).advance(awaited(active, i));

@@ -6,20 +6,24 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.BackupTarget;
 import dev.muster.api.Cluster;
+import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.HealthProblem.Topic;
 import dev.muster.api.SavedState;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UnconfirmedRestore;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.control.backup.TargetAddress;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.monitoring.health.Problems;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.state.write.CurrentActor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +43,7 @@ class StateSavesTest {
     private boolean away;
     private int prunings;
     private Optional<String> lacking = Optional.empty();
+    private Optional<Instant> otherWriterAt = Optional.empty();
     private boolean leads = true;
     private Runnable whileWriting = () -> {};
     private Path directory;
@@ -71,7 +76,7 @@ class StateSavesTest {
                     if (away) {
                         throw ControlFailure.precondition("away");
                     }
-                    return lacking;
+                    return new StateSaves.Sent(lacking, otherWriterAt);
                 },
                 ControlFixture.MANAGER,
                 "m1",
@@ -91,6 +96,36 @@ class StateSavesTest {
         change(one -> one.setBackupTarget(BackupTarget.newBuilder()
                 .setSetAt(Timestamps.of(cluster.now.plusMillis(1)))
                 .setState(new TargetAddress("/b").state("p", Map.of()))));
+    }
+
+    @Test
+    void aRestoredClusterSendsNothingUntilItIsConfirmed() {
+        setTarget();
+        change(one -> one.setUnconfirmedRestore(UnconfirmedRestore.getDefaultInstance()));
+        after(400);
+        assertThat(saves.send()).get().asString().endsWith("muster swarm confirm");
+        assertThat(sent).isEmpty();
+
+        change(Cluster.Builder::clearUnconfirmedRestore);
+        after(1);
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void theStatusFailsWhileASecondClusterWritesToTheTarget() {
+        setTarget();
+        otherWriterAt = Optional.of(cluster.now);
+        assertThat(saves.send()).isEmpty();
+        assertThat(cluster.control
+                        .status()
+                        .get(GetHealthRequest.getDefaultInstance())
+                        .getProblemsList())
+                .anyMatch(problem ->
+                        Problems.isFailing(problem) && problem.getText().contains("second cluster"));
+
+        otherWriterAt = Optional.empty();
+        assertThat(saves.send()).isEmpty();
+        assertThat(stored().getBackupTarget().hasOtherWriterAt()).isFalse();
     }
 
     private void lock(String key) {

@@ -49,7 +49,7 @@ record Fixes(PageModel model, HealthProblem problem) {
                                 new Fix("Clean up…", "/nodes/" + id, "prune", UserRole.OPERATOR),
                                 Fix.link("See the disk", "/nodes/" + id + "#disk"));
             case SUBNET -> List.of(Fix.link("See the networks", Problem.link(problem)));
-            case CERTIFICATE -> List.of(Fix.link("See the details", Problem.link(problem)));
+            case CERTIFICATE, RESTORE -> List.of(Fix.link("See the details", Problem.link(problem)));
             case CLONE, CLOCK, FIREWALL, PROGRAM, LIMITS -> List.of(Fix.link("See the node", Problem.link(problem)));
             case MANAGERS -> List.of(managers());
             case NETWORK -> List.of(Fix.link("See the nodes", "/nodes"));

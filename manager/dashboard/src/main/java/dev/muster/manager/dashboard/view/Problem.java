@@ -129,6 +129,7 @@ public record Problem(
                                 : line)
                         .collect(Collectors.joining(" "));
             case SAVED_STATE,
+                    RESTORE,
                     SHARED_IMAGE,
                     ADDRESS,
                     CLONE,
@@ -163,7 +164,7 @@ public record Problem(
             case SENT_STATE, PRUNING -> "/settings#backups";
             case HEARTBEAT -> "/settings#heartbeat-url";
             case NOTIFICATIONS -> "/settings#notifications";
-            case MANAGERS, SAVED_STATE, CERTIFICATE, MIGRATION, UNRECOGNIZED -> "/health";
+            case MANAGERS, RESTORE, SAVED_STATE, CERTIFICATE, MIGRATION, UNRECOGNIZED -> "/health";
         };
     }
 
