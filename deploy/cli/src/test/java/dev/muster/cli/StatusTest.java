@@ -119,4 +119,16 @@ class StatusTest {
                 .map(line -> line.replaceFirst(".*(PORTS|app:1) +", "").strip())
                 .containsExactly("BUILD          PROBLEM", "111111111111", "222222222222   rolled back");
     }
+
+    @Test
+    void theBackupStatusFailsForDataWithoutABackup() {
+        daemon.on(
+                StorageCalls.getBackupStatus(),
+                "state { needs_backup: true outside_at {} } volumes { name: 'empty' } volumes { name: 'db' needs_backup: true }");
+
+        var run = daemon.run("backup status");
+
+        assertThat(run.status()).isOne();
+        assertThat(run.err()).endsWith("missing, overdue or incomplete: db\n");
+    }
 }

@@ -37,7 +37,7 @@ final class BackupStatusCommand {
         return Command.of(
                 "status",
                 "[OPTIONS]",
-                "Show the latest backups and copies; fail if one is overdue",
+                "Show the latest backups and copies; fail if one is missing or overdue",
                 () -> new Flags().format(),
                 BackupStatusCommand::print);
     }
@@ -53,13 +53,13 @@ final class BackupStatusCommand {
                     .forEach(one -> FailoverLines.of(one, one.getPastList()).forEach(invocation::print));
         }
         var late = all.stream()
-                .filter(one -> one.getProblemsCount() > 0)
+                .filter(one -> one.getProblemsCount() > 0 || (one.getNeedsBackup() && !one.hasOutsideAt()))
                 .map(CopyStatus::getName)
                 .distinct()
                 .toList();
         if (!late.isEmpty()) {
-            throw new CommandFailure(
-                    "some backups or copies have failed, or are overdue or incomplete: " + String.join(", ", late));
+            throw new CommandFailure("some backups or copies have failed, or are missing, overdue or incomplete: "
+                    + String.join(", ", late));
         }
     }
 

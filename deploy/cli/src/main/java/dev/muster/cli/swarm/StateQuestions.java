@@ -61,7 +61,7 @@ final class StateQuestions {
                     List.of(
                             self.getHostname()
                                     + " is the only manager. Leaving deletes the cluster's state: all services,"
-                                    + " secrets and configs, and the saved copies on this host. To keep it: muster swarm backup FILE"),
+                                    + " secrets and configs. Its saved copies stay, but may be six hours old. To save it now: muster swarm backup FILE"),
                     "Delete the cluster?");
         }
     }

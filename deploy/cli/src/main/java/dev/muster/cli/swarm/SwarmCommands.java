@@ -103,8 +103,13 @@ public final class SwarmCommands {
     private static void leave(Invocation invocation) {
         StateQuestions.askToLeave(invocation);
         var request = LeaveRequest.newBuilder().setForce(invocation.is("force")).build();
-        invocation.call(NodeCalls.leave(), request);
+        var kept = invocation.call(NodeCalls.leave(), request).getKeptStates();
         invocation.print("Node left the swarm.");
+        if (!kept.isEmpty()) {
+            invocation.warn(
+                    "The cluster's saved states stay in " + kept
+                            + ", for `muster swarm restore FILE`. They contain its secrets: delete them if you do not need them.");
+        }
     }
 
     private static Flags tokenFlags() {

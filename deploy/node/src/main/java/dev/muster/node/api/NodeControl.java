@@ -43,6 +43,7 @@ import dev.muster.rpc.Requests;
 import dev.muster.rpc.Responses;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -144,8 +145,9 @@ record NodeControl(Host host, ClusterPart part, Supplier<String> remote) {
             if (part.isManager() && !request.getForce()) {
                 throw ControlFailure.unavailable(LeaveWarning.of(part.states()));
             }
-            part.leave();
-            return LeaveResponse.getDefaultInstance();
+            return LeaveResponse.newBuilder()
+                    .setKeptStates(part.leave().map(Path::toString).orElse(""))
+                    .build();
         });
     }
 

@@ -17,6 +17,7 @@ import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.RpcCode;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -242,8 +243,15 @@ public final class ClusterPart implements AutoCloseable {
         return requireMember();
     }
 
-    /** Leaves the cluster permanently: removes the containers and the stored cluster data. */
-    public void leave() {
+    /**
+     * Leaves the cluster permanently: removes the containers and the stored cluster data. The saved states stay unless
+     * other managers are known to remain.
+     *
+     * @return where they are then
+     */
+    public Optional<Path> leave() {
+        boolean last =
+                states().map(known -> known.current().managers().size() <= 1).orElse(true);
         Member leaving = member;
         if (leaving != null) {
             if (isManager()) {
@@ -254,11 +262,13 @@ public final class ClusterPart implements AutoCloseable {
         member = null;
         host.worker().leave();
         AddressGuard.forget(host.options().dataDir);
+        var kept = last ? ManagerFiles.keepSavedStates(host.options().dataDir) : Optional.<Path>empty();
         files.delete();
         ManagerFiles.erase(host);
         ManagerFiles.eraseImages(host);
         opened = Optional.empty();
         status.set(LocalNodeState.LOCAL_INACTIVE);
+        return kept;
     }
 
     /**

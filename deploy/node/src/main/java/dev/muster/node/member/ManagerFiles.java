@@ -1,10 +1,15 @@
 package dev.muster.node.member;
 
+import dev.muster.host.AtomicFiles;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.node.host.Host;
 import dev.muster.pki.UnlockKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** The files that a manager keeps on its host. */
@@ -38,6 +43,25 @@ final class ManagerFiles {
 
     static void eraseImages(Host host) {
         MemberFiles.erase(host, images(host));
+    }
+
+    /** Moves the saved states to where the next cluster on this host does not delete them. Empty if there are none. */
+    static Optional<Path> keepSavedStates(Path dataDir) {
+        var saved = dataDir.resolve("manager/saved");
+        var kept = dataDir.resolve("saved-states");
+        if (!Files.isDirectory(saved)) {
+            return Optional.empty();
+        }
+        try (var listed = Files.list(saved)) {
+            var files = listed.toList();
+            for (var file : files) {
+                AtomicFiles.createDirectories(kept);
+                Files.move(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+            return files.isEmpty() ? Optional.empty() : Optional.of(kept);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot move the saved states to " + kept + ": " + e.getMessage(), e);
+        }
     }
 
     /** Deletes the manager's log and keys. */

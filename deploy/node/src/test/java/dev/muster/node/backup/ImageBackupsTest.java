@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -164,10 +165,10 @@ class ImageBackupsTest {
         assertThat(on("old")
                         .send(repository, file, real, "m1", START.plusSeconds(2), true)
                         .otherWriterAt())
-                .contains(START.plusSeconds(1));
+                .contains(START.plusSeconds(1).truncatedTo(ChronoUnit.MILLIS));
 
         assertThatThrownBy(() -> on("new").fetch(source, root.resolve("second")))
-                .hasMessageContaining("earlier cluster with --at " + START.plusSeconds(2));
+                .hasMessageContaining("earlier cluster with --at 2026-01-01T00:00:02.123Z");
         var chosen = source.toBuilder()
                 .setNotAfter(Timestamps.of(START.plusSeconds(2)))
                 .build();

@@ -69,6 +69,7 @@ public final class BackupStatus {
                 .toList();
         var status = CopyStatus.newBuilder()
                 .setName("the cluster's state")
+                .setNeedsBackup(true)
                 .setNode(managers.isEmpty() ? "" : managers.getFirst())
                 .setOtherNode(managers.stream().skip(1).collect(Collectors.joining(", ")));
         if (target.isEmpty()) {
@@ -146,6 +147,7 @@ public final class BackupStatus {
                         .sorted()
                         .toList())
                 .setNode(nodeId.isEmpty() ? "" : node(nodeId, hostname));
+        row.setNeedsBackup(!here.uses().isEmpty() && state.nodesWithVolume(name).contains(nodeId));
         boolean promised =
                 VolumeRecords.on(state, name, nodeId).filter(Volume::hasPolicy).isPresent();
         for (var gap : CopyGap.of(here, name)) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * How many backups a policy keeps, by period. A shorter retention of which nobody was told deletes nothing until its
- * warning is dismissed, or is old. Nothing is deleted for a week after a failover either: a backup may be the only copy
+ * warning is dismissed, or is old. Nothing is deleted for a week after a failover or a forced promotion either: a backup may be the only copy
  * of the lost writes. Pure.
  */
 public final class Retention {
@@ -57,8 +57,11 @@ public final class Retention {
 
     /** The backups from before a restore or a promotion may have writes that later ones lack. */
     private static boolean hasJustSwitched(Volume volume, Instant now) {
-        return volume.getGeneration() > 1
-                && Timestamps.instant(volume.getHomedAt()).plus(AFTER_SWITCH).isAfter(now);
+        return Timestamps.instant(volume.getForcedAt()).plus(HOLD).isAfter(now)
+                || (volume.getGeneration() > 1
+                        && Timestamps.instant(volume.getHomedAt())
+                                .plus(AFTER_SWITCH)
+                                .isAfter(now));
     }
 
     private static Set<String> held(ClusterState state, Instant now) {

@@ -340,6 +340,7 @@ class LostHomeRecoveryTest {
                 .containsExactly(
                         CopyStatus.newBuilder()
                                 .setName("data")
+                                .setNeedsBackup(true)
                                 .addServices("db")
                                 .setNode(home + " (down)")
                                 .setOtherNode(volume.getStandby().getNodeId())
@@ -349,6 +350,7 @@ class LostHomeRecoveryTest {
                                 .build(),
                         CopyStatus.newBuilder()
                                 .setName("plain")
+                                .setNeedsBackup(true)
                                 .addServices("cache")
                                 .setNode(cluster.task("cache").getNodeId())
                                 .build());

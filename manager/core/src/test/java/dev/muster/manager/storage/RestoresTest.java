@@ -18,6 +18,7 @@ import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.storage.SimulatedDisk.Place;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,35 @@ class RestoresTest extends DiskScenario {
         assertThat(advice().ways())
                 .map(VolumeAdvice.Way::action)
                 .containsExactly(VolumeAdvice.Action.REPAIR, VolumeAdvice.Action.RESTORE);
+    }
+
+    @Test
+    void noBackupIsPrunedForAWeekAfterAForcedPromotion() {
+        var first = deploy(mounting(
+                Specs.replicated("db", 1), VOLUME, Map.of("muster.backup", "@yearly", "muster.standby", "1h")));
+        backUp();
+        assertThat(BackupStatus.of(cluster.state(), simulation.now())
+                        .getVolumes(0)
+                        .getNeedsBackup())
+                .isTrue();
+        first.disconnect();
+
+        disks.announce(
+                cluster.calls.promote(PromoteVolumeRequest.newBuilder()
+                        .setName(VOLUME)
+                        .setForce(true)
+                        .build()),
+                new BitSet());
+        pass(60);
+
+        assertThat(List.of(6, 7))
+                .map(days -> Retention.forPruning(
+                                cluster.state(),
+                                List.of(disks.record()),
+                                simulation.now().plus(Duration.ofDays(days)))
+                        .getFirst()
+                        .hasPolicy())
+                .containsExactly(false, true);
     }
 
     @Test

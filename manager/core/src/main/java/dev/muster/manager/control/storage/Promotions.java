@@ -116,7 +116,11 @@ record Promotions(NewOperations operations) {
     }
 
     void begin(VolumeGroup group, List<NewestCopy> copies, String to, boolean force) {
-        var volumes = copies.stream().map(NewestCopy::volume).toList();
+        var now = Timestamps.of(operations.changes.at());
+        var volumes = copies.stream()
+                .map(NewestCopy::volume)
+                .map(volume -> force ? volume.toBuilder().setForcedAt(now).build() : volume)
+                .toList();
         var chosen = copies.stream().map(copy -> copy.standby().orElseThrow()).toList();
         var operation = operations
                 .of(StorageOperation.Type.PROMOTE, volumes, to)
