@@ -34,7 +34,7 @@ wanted_by_usual_tests=(busybox-static:busybox apparmor:apparmor_parser iputils-p
 wanted_by_groups=(docker.io:dockerd patchelf:patchelf zsh:zsh unzip:unzip binutils:strip lintian:lintian sudo:sudo prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
     ufw:ufw firewalld:firewalld sqlite3:sqlite3 nghttp2-client:h2load mkdocs:mkdocs faketime:faketime mmdebstrap:mmdebstrap
-    python3-aiosmtpd:/usr/lib/python3/dist-packages/aiosmtpd
+    python3-aiosmtpd:/usr/lib/python3/dist-packages/aiosmtpd sshfs:sshfs
     gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
     libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
