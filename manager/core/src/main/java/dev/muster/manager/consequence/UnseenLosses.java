@@ -8,6 +8,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UnseenLoss;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -83,7 +84,7 @@ public final class UnseenLosses {
                 .filter(loss -> holds(state, loss.getConsequence()) && !isRestored(changeSet, loss.getConsequence()))
                 .forEach(loss -> kept.put(id(loss.getConsequence()), loss));
         for (var loss : unseen) {
-            if (holds(after, loss) && StateBounds.room(state) > 0) {
+            if (holds(after, loss) && !isAcceptedByLabel(after, loss) && StateBounds.room(state) > 0) {
                 kept.merge(
                         id(loss),
                         UnseenLoss.newBuilder()
@@ -101,6 +102,13 @@ public final class UnseenLosses {
                 .toList();
         kept.values().removeAll(surplus);
         store(after, changes, List.copyOf(kept.values()));
+    }
+
+    private static boolean isAcceptedByLabel(ClusterState state, Consequence loss) {
+        return (loss.getType() == Consequence.Type.OTHER_DATA || loss.getType() == Consequence.Type.EMPTY_VOLUME)
+                && state.serviceNamed(loss.getService())
+                        .filter(service -> VolumeLabels.accepts(service.getSpec(), loss.getObject()))
+                        .isPresent();
     }
 
     /** A further cut of a retention holds the backups anew, and ends only when both cuts are undone. */

@@ -138,12 +138,12 @@ class ConsequencesTest {
     }
 
     @Test
-    void aRenamedServiceWhoseVolumeIsNamedAfterItStartsOnAnother() {
+    void aNewServiceIsNotTakenForARemovedOne() {
         var mount = "type: VOLUME source: '{{.Service.Name}}-data' target: '/d' " + BACKUP;
 
         assertThat(said(List.of(mounting("db", 1, mount)), List.of(mounting("pg", 1, mount))))
-                .isEqualTo("! pg starts on another volume (pg-data) at /d, and no longer sees the data in db-data;"
-                        + " ! db-data is no longer backed up; ! service db is removed");
+                .isEqualTo(
+                        "! db-data is no longer backed up; ! service db is removed; db-data keeps its data, but is no longer used by db");
     }
 
     @Test

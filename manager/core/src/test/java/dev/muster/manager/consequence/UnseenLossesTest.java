@@ -2,6 +2,7 @@ package dev.muster.manager.consequence;
 
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AuditSubject;
 import dev.muster.api.BackupVolumeRequest;
@@ -12,7 +13,6 @@ import dev.muster.api.GetHealthRequest;
 import dev.muster.api.HealthProblem;
 import dev.muster.api.Mount;
 import dev.muster.api.RemoveServiceRequest;
-import dev.muster.api.RestoreVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateServiceRequest;
@@ -124,12 +124,16 @@ class UnseenLossesTest {
     }
 
     @Test
-    void aRollbackSaysThatTheServiceGoesBackToOtherData() {
-        update(database("new", Map.of()), true);
+    void aRollbackToOtherDataIsRefusedUnlessALabelAcceptsIt() {
+        update(Specs.labelled(database("new", Map.of()), "muster.accept", "data"), true);
 
-        assertThat(send(UpdateServiceRequest.newBuilder().setRollback(true)).getWarningsList())
-                .containsExactly("db starts on another volume (data) at /data, and no longer sees the data in new");
-        assertThat(warnings()).singleElement().asString().startsWith("new is no longer used by the service db.");
+        assertThatThrownBy(() -> send(UpdateServiceRequest.newBuilder().setRollback(true)))
+                .hasMessageStartingWith(
+                        "db starts on another volume (data) at /data, and no longer sees the data in new");
+        assertThat(update(database("data", Map.of("muster.accept", "new")), false)
+                        .getWarningsList())
+                .hasSize(1);
+        assertThat(warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -152,7 +156,7 @@ class UnseenLossesTest {
     }
 
     @Test
-    void aStartOnADeletedVolumeIsAWarningUntilItIsRestored() {
+    void aStartOnADeletedVolumeIsRefused() {
         var home = storage.task("db").getNodeId();
         storage.calls.backup(BackupVolumeRequest.newBuilder().setName("data").build());
         storage.succeed();
@@ -161,18 +165,13 @@ class UnseenLossesTest {
         storage.report(home, "data", false);
         storage.succeed();
 
-        control.services()
-                .create(CreateServiceRequest.newBuilder()
-                        .setSpec(database("data", BACKUP))
-                        .build());
-        storage.succeed();
-        assertThat(warnings())
-                .singleElement()
-                .asString()
-                .contains("db starts on an empty volume because data was deleted", "muster volume restore");
-
-        storage.calls.restore(RestoreVolumeRequest.newBuilder().setName("data").build());
-        assertThat(warnings()).isEmpty();
+        assertThatThrownBy(() -> control.services()
+                        .create(CreateServiceRequest.newBuilder()
+                                .setSpec(database("data", BACKUP))
+                                .build()))
+                .hasMessageContainingAll(
+                        "db starts on an empty volume because data was deleted", "muster volume restore");
+        assertThat(cluster.state().serviceNamed("db")).isEmpty();
     }
 
     @Test
@@ -181,12 +180,12 @@ class UnseenLossesTest {
         IntStream.range(0, UnseenLosses.MAX_LOSSES).forEach(i -> mounting(many, "more" + i, BACKUP));
         update(many, true);
         update(
-                many.clone()
+                Specs.labelled(many.clone(), "muster.accept", "data")
                         .setTask(many.getTask().toBuilder()
                                 .setContainer(many.getTask().getContainer().toBuilder()
                                         .removeMounts(0))),
                 false);
-        assertThat(warnings()).hasSize(2);
+        assertThat(warnings()).hasSize(1);
 
         control.services().remove(RemoveServiceRequest.newBuilder().setId("db").build());
 
@@ -271,18 +270,6 @@ class UnseenLossesTest {
         assertThat(held.indexOf(false)).isBetween(Math.max(0, days - 1), days);
     }
 
-    @Test
-    void aRestartSaysThatItEmptiesAnAnonymousVolume() {
-        var task = cluster.tasks("db").getLast().toBuilder();
-        task.getStatusBuilder().getContainerBuilder().addAnonymousVolumes("/cache");
-        cluster.commit(new ChangeSetBuilder(cluster.now(), "Report")
-                .update(task.build())
-                .build());
-
-        assertThat(update(Specs.image(database("data", BACKUP), "v2"), false).getWarningsList())
-                .containsExactly("db loses its files in /cache, where it has no named volume");
-    }
-
     private static ServiceSpec.Builder databaseOn(Mount.Builder mount) {
         var spec = database("data", BACKUP);
         spec.getTaskBuilder().getContainerBuilder().addMounts(mount.setTarget("/more"));
@@ -290,16 +277,9 @@ class UnseenLossesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/srv/db", "/runs", "share"})
-    void dataInAHostDirectoryOrOnAShareLeavesAWarningToo(String source) {
+    @ValueSource(strings = {"/srv/db", "/runs"})
+    void aHostDirectoryOfWhichNoNodeHasToldLeavesAWarning(String source) {
         var mount = Mount.newBuilder().setSource(source);
-        if (!source.startsWith("/")) {
-            mount.setType(Mount.Type.VOLUME)
-                    .getVolumeBuilder()
-                    .getDriverBuilder()
-                    .setName("local")
-                    .putAllOptions(Map.of("type", "nfs", "o", "addr=192.0.2.1", "device", ":/db"));
-        }
         update(databaseOn(mount), true);
 
         update(databaseOn(mount.clone().setSource(source + "2")), false);
@@ -327,7 +307,7 @@ class UnseenLossesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRenameInTwoCallsSaysThatTheVolumeIsLeftWithoutBackups(boolean removesFirst) {
+    void removingAServiceSaysNothingAboutASimilarOne(boolean removesFirst) {
         var renamed = database("new", Map.of());
         renamed.getAnnotationsBuilder().setName("postgres");
         List<Runnable> calls = List.of(
@@ -342,10 +322,6 @@ class UnseenLossesTest {
         (removesFirst ? calls.reversed() : calls).forEach(Runnable::run);
         storage.run(Duration.ofMinutes(1));
 
-        assertThat(warnings())
-                .hasSize(2)
-                .anyMatch(text -> text.startsWith("data is no longer backed up."))
-                .anyMatch(text ->
-                        text.contains("data is left behind: db is removed, and postgres has other data at /data"));
+        assertThat(warnings()).singleElement().asString().startsWith("data is no longer backed up.");
     }
 }

@@ -68,7 +68,8 @@ public final class StorageCluster {
     }
 
     public static ServiceSpec.Builder mounting(ServiceSpec.Builder spec, String volume, Map<String, String> labels) {
-        Specs.addVolume(spec, volume, "/" + volume).getVolumeBuilder().putAllLabels(labels);
+        var mount = Specs.addVolume(spec, volume, "/" + volume);
+        labels.forEach((key, value) -> mount.getVolumeBuilder().putLabels(key, value));
         return spec;
     }
 

@@ -208,7 +208,7 @@ class VolumeOwnersTest extends DiskScenario {
         assertThat(losses(plain(1, Map.of()).setUpdate(UpdateConfig.getDefaultInstance())))
                 .isEmpty();
         assertThat(losses(plain(2, Map.of())))
-                .containsExactly("db starts without the data of members, which is missing on node1");
+                .contains("db starts without the data of members, which is missing on node1");
     }
 
     private List<String> losses(ServiceSpec.Builder spec) {

@@ -20,7 +20,7 @@ import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
 import dev.muster.manager.service.volume.CopyList;
-import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.UpgradeGate;
@@ -288,9 +288,7 @@ final class Dispatcher implements AutoCloseable {
         var state = states.current();
         return ReportVolumesResponse.newBuilder()
                 .setStored(result.filter(ProposalResult::accepted).isPresent())
-                .addAllUnneeded(report.getUnusedList().stream()
-                        .filter(name -> !VolumeRecords.isNeeded(state, name))
-                        .toList())
+                .addAllUnneeded(VolumeNeeds.unneeded(state, nodeId, report.getUnusedList()))
                 .addAllNeeded(report.getExpiredList().stream()
                         .filter(name -> UnconfirmedRestores.isIn(state) || CopyList.areNeeded(state, name, nodeId))
                         .toList())

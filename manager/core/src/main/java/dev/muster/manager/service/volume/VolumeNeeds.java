@@ -79,6 +79,15 @@ public final class VolumeNeeds {
         }
     }
 
+    /** Those of the node's volumes that nothing needs. */
+    public static List<String> unneeded(ClusterState state, String nodeId, List<String> names) {
+        if (names.isEmpty()) {
+            return names;
+        }
+        var needs = new VolumeNeeds(state, nodeId);
+        return names.stream().filter(name -> needs.of(name).isEmpty()).toList();
+    }
+
     public FindVolumeNeedsResponse of(FindVolumeNeedsRequest request) {
         var answer = FindVolumeNeedsResponse.newBuilder();
         request.getNamesList().forEach(name -> of(name).ifPresent(need -> answer.putNeeds(name, need)));

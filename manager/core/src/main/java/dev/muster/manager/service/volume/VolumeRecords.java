@@ -1,7 +1,6 @@
 package dev.muster.manager.service.volume;
 
 import dev.muster.api.DataVersion;
-import dev.muster.api.Kind;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
@@ -12,7 +11,6 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.state.object.ObjectKey;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -38,14 +36,6 @@ public final class VolumeRecords {
         return Stream.concat(
                 Stream.ofNullable(state.volumes().get(name)),
                 state.volumes().subMap(name + "@", name + "A").values().stream());
-    }
-
-    /** Whether a service mounts a volume of that name, or copies of one are asked for or under way. */
-    public static boolean isNeeded(ClusterState state, String name) {
-        return !state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, name)).isEmpty()
-                || named(state, name)
-                        .anyMatch(volume ->
-                                volume.hasPolicy() || !volume.getHeldBy().isEmpty());
     }
 
     public static String nameIn(String id) {

@@ -15,7 +15,7 @@ final class AssignmentSets {
                 all.put(
                         ItemKey.task(task.getId()),
                         Assignment.newBuilder()
-                                .setTask(NodeItems.withHealthPolicy(state, task))
+                                .setTask(NodeItems.withVolumes(state, NodeItems.withHealthPolicy(state, task)))
                                 .build());
                 all.putAll(NodeItems.neededBy(state, task));
             }

@@ -1,0 +1,285 @@
+package dev.muster.manager.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.Availability;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.FoundMount;
+import dev.muster.api.Mount;
+import dev.muster.api.NodeState;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.UpdateConfig;
+import dev.muster.api.VolumeListStatus;
+import dev.muster.api.VolumeOptions;
+import dev.muster.manager.service.volume.VolumeNeeds;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules for data of which only a node can say where it is. */
+class DataPlacesTest {
+    private static final String DIRECTORY = "/srv/db";
+    private static final String KEPT = "db_data_3f2a1c";
+
+    private final StorageCluster storage = new StorageCluster(1);
+    private final Simulation cluster = storage.simulation;
+
+    enum Storage {
+        LOCAL_DIRECTORY,
+        SHARED_DIRECTORY,
+        IMAGE_VOLUME;
+
+        ServiceSpec.Builder spec(String name, long replicas) {
+            var spec = Specs.replicated(name, replicas);
+            if (this != IMAGE_VOLUME) {
+                Specs.addVolume(spec, DIRECTORY, "/data").setType(Mount.Type.BIND);
+            }
+            return spec;
+        }
+
+        FoundMount found() {
+            return FoundMount.newBuilder()
+                    .setTarget("/data")
+                    .setShared(this == SHARED_DIRECTORY)
+                    .setKeptVolume(this == IMAGE_VOLUME ? KEPT : "")
+                    .build();
+        }
+
+        String data() {
+            return this == IMAGE_VOLUME ? KEPT : DIRECTORY;
+        }
+    }
+
+    /** Returns the node of its task. */
+    private String deploy(Storage kind, ServiceSpec.Builder spec) {
+        storage.deploy(spec);
+        run(kind);
+        return storage.task("db").getNodeId();
+    }
+
+    private String deploy(Storage kind) {
+        return deploy(kind, kind.spec("db", 1));
+    }
+
+    private void run(Storage kind) {
+        storage.run(Duration.ofSeconds(20));
+        for (var task : running()) {
+            var told = task.toBuilder();
+            told.getStatusBuilder().getContainerBuilder().clearFoundMounts().addFoundMounts(kind.found());
+            cluster.replace(told.build());
+        }
+        storage.run(Duration.ofSeconds(1));
+    }
+
+    private List<Task> running() {
+        return cluster.state().tasks().values().stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .toList();
+    }
+
+    private void update(ServiceSpec.Builder spec) {
+        cluster.control()
+                .services()
+                .update(Specs.updateOf(cluster.service("db")).setSpec(spec).build());
+    }
+
+    private void forget(String name) {
+        storage.calls.forget(ForgetVolumeRequest.newBuilder().setName(name).build());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL_DIRECTORY", "IMAGE_VOLUME"})
+    void aDrainedTaskWaitsForItsData(Storage kind) {
+        var home = deploy(kind);
+
+        cluster.availability(home, Availability.AVAILABILITY_DRAIN);
+        storage.run(Duration.ofMinutes(5));
+        assertThat(running()).isEmpty();
+        assertThat(storage.task("db").getStatus().getErr()).contains(kind.data(), home);
+
+        cluster.availability(home, Availability.AVAILABILITY_ACTIVE);
+        run(kind);
+        assertThat(running()).map(Task::getNodeId).containsExactly(home);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL_DIRECTORY", "IMAGE_VOLUME"})
+    void onlyForgettingGivesUpTheDataOfARemovedNode(Storage kind) {
+        var home = deploy(kind);
+
+        cluster.nodeState(home, NodeState.NODE_DOWN);
+        storage.run(Duration.ofDays(2));
+        cluster.removeNode(home);
+        storage.run(Duration.ofMinutes(5));
+        assertThat(running()).isEmpty();
+        assertThat(storage.task("db").getStatus().getErr()).contains("muster volume forget " + kind.data());
+
+        forget(kind.data());
+        run(kind);
+        assertThat(running()).hasSize(1);
+    }
+
+    @Test
+    void aServiceThatIsCreatedAgainReturnsToItsDirectory() {
+        var home = deploy(Storage.LOCAL_DIRECTORY);
+        cluster.remove("db");
+        storage.deploy(Specs.constrained(Specs.replicated("busy", 5), "node.id==" + home));
+
+        assertThat(deploy(Storage.LOCAL_DIRECTORY)).isEqualTo(home);
+    }
+
+    @Test
+    void aTaskOnSharedStorageLeavesADrainedNode() {
+        var home = deploy(Storage.SHARED_DIRECTORY);
+
+        cluster.availability(home, Availability.AVAILABILITY_DRAIN);
+        run(Storage.SHARED_DIRECTORY);
+
+        assertThat(running()).map(Task::getNodeId).hasSize(1).doesNotContain(home);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "drain", "update", "rename"})
+    void aWriterOnSharedStorageThatCannotBeFrozenIsWaitedFor(String meanwhile) {
+        var kind = Storage.SHARED_DIRECTORY;
+        var home = deploy(kind);
+        assertThat(storage.task("db").hasLease()).isTrue();
+
+        cluster.nodeState(home, NodeState.NODE_DOWN);
+        switch (meanwhile) {
+            case "drain" -> cluster.availability(home, Availability.AVAILABILITY_DRAIN);
+            case "update" -> update(Specs.image(kind.spec("db", 1), "newer"));
+            case "rename" -> {
+                cluster.remove("db");
+                cluster.create(kind.spec("pg", 1));
+            }
+            default -> {}
+        }
+        storage.run(Duration.ofDays(2));
+        assertThat(running()).map(Task::getNodeId).containsExactly(home);
+
+        cluster.removeNode(home);
+        run(kind);
+        assertThat(running()).map(Task::getNodeId).hasSize(1).doesNotContain(home);
+    }
+
+    @Test
+    void severalWritersAreNotWaitedFor() {
+        var kind = Storage.SHARED_DIRECTORY;
+        var home = deploy(kind, Specs.labelled(kind.spec("db", 1), "muster.writers", "several"));
+
+        cluster.nodeState(home, NodeState.NODE_DOWN);
+        run(kind);
+
+        assertThat(running()).map(Task::getNodeId).anyMatch(node -> !node.equals(home));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void startFirstStopsTheOnlyWriterFirst(Storage kind) {
+        var spec =
+                kind.spec("db", 1).setUpdate(Specs.update(1, Duration.ZERO).setOrder(UpdateConfig.Order.START_FIRST));
+        deploy(kind, spec);
+        cluster.always(() -> assertThat(running()).hasSizeLessThan(2));
+
+        update(Specs.image(spec, "newer"));
+        run(kind);
+
+        assertThat(running()).map(Task::getRevision).containsExactly(2L);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSecondTaskHasToBeAccepted(Storage kind) {
+        deploy(kind);
+
+        for (var spec : List.of(
+                kind.spec("db", 2),
+                Specs.labelled(kind.spec("db", 1), "muster.autoscale", "min=1,max=3,cpu=0.5"),
+                Specs.labelled(Specs.image(kind.spec("db", 1), "newer"), "muster.canary", "tasks=1"))) {
+            assertThatThrownBy(() -> update(spec)).hasMessageContaining("muster.accept=" + kind.data());
+        }
+
+        update(Specs.labelled(kind.spec("db", 2), "muster.accept", kind.data()));
+        storage.run(Duration.ofMinutes(1));
+        assertThat(running()).hasSize(2);
+        assertThat(cluster.state().dataPlaces()).isEmpty();
+        assertThat(cluster.service("db").getKeptVolumesList()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void otherDataAtTheSamePathHasToBeAccepted(Storage kind) {
+        deploy(kind);
+        var spec = Specs.replicated("db", 1);
+        Specs.addVolume(spec, "other", "/data");
+
+        assertThatThrownBy(() -> update(spec)).hasMessageContaining("muster.accept=" + kind.data());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServiceThatWasCreatedWithSeveralReplicasScalesFreely(Storage kind) {
+        storage.deploy(kind.spec("db", 3));
+        update(kind.spec("db", 1));
+        run(kind);
+
+        update(kind.spec("db", 3));
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(running()).hasSize(3);
+    }
+
+    @Test
+    void theSameProgramIsRefusedOnTheSameDataButNotOnOtherData() {
+        var kind = Storage.LOCAL_DIRECTORY;
+        var home = deploy(kind);
+        var services = cluster.control().services();
+        Consumer<ServiceSpec.Builder> create = spec ->
+                services.create(CreateServiceRequest.newBuilder().setSpec(spec).build());
+
+        assertThatThrownBy(() -> create.accept(kind.spec("db2", 1))).hasMessageContaining("beside db");
+        create.accept(Specs.constrained(kind.spec("elsewhere", 1), "node.id!=" + home));
+        create.accept(Specs.image(kind.spec("export", 1), "another-program"));
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(storage.task("export").getNodeId()).isEqualTo(home);
+    }
+
+    @Test
+    void aKeptVolumeIsNeededUntilItsServiceIsRemoved() {
+        var home = deploy(Storage.IMAGE_VOLUME);
+        cluster.scale("db", 0);
+        storage.run(Duration.ofMinutes(1));
+        assertThat(VolumeNeeds.unneeded(cluster.state(), home, List.of(KEPT))).isEmpty();
+
+        cluster.remove("db");
+        storage.run(Duration.ofMinutes(1));
+        assertThat(VolumeNeeds.unneeded(cluster.state(), home, List.of(KEPT))).containsExactly(KEPT);
+    }
+
+    @Test
+    void anExternalVolumeIsUsedOnlyWhereItExists() {
+        var spec = Specs.labelled(Specs.replicated("db", 2), "com.docker.stack.namespace", "shop");
+        Specs.addVolume(spec, "outside", "/data").setVolume(VolumeOptions.getDefaultInstance());
+        storage.deploy(spec);
+        assertThat(storage.task("db").getStatus().getErr()).contains("muster volume create outside");
+
+        cluster.node(
+                "node2",
+                node -> node.setVolumeList(VolumeListStatus.newBuilder().addMounted("outside")));
+        cluster.run(Duration.ofMinutes(1));
+
+        assertThat(running()).map(Task::getNodeId).containsExactly("node2", "node2");
+    }
+}
