@@ -25,7 +25,6 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.proposal.Proposer;
-import dev.muster.manager.state.query.UnconfirmedRestores;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -290,7 +289,7 @@ final class Dispatcher implements AutoCloseable {
                 .setStored(result.filter(ProposalResult::accepted).isPresent())
                 .addAllUnneeded(VolumeNeeds.unneeded(state, nodeId, report.getUnusedList()))
                 .addAllNeeded(report.getExpiredList().stream()
-                        .filter(name -> UnconfirmedRestores.isIn(state) || CopyList.areNeeded(state, name, nodeId))
+                        .filter(name -> CopyList.areNeeded(state, name, nodeId))
                         .toList())
                 .build();
     }

@@ -15,6 +15,7 @@ import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.query.UnconfirmedRestores;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -317,12 +318,18 @@ public final class CopyList {
 
     /** Whether the node must keep its old copies of that name beyond their day: they may be all that is left. */
     public static boolean areNeeded(ClusterState state, String name, String nodeId) {
+        if (UnconfirmedRestores.isIn(state)) {
+            return true;
+        }
         return Stream.of(name, VolumeRecords.ownId(name, nodeId))
                 .flatMap(id -> Stream.ofNullable(state.volumes().get(id)))
                 .anyMatch(volume -> areNeeded(state, volume));
     }
 
     public static boolean areNeeded(ClusterState state, Volume volume) {
+        if (UnconfirmedRestores.isIn(state)) {
+            return true;
+        }
         var found = VolumeState.of(state, volume);
         // After all hosts were off, the day is over before a home that has not survived counts as down.
         boolean awaited = found instanceof VolumeState.Unconfirmed

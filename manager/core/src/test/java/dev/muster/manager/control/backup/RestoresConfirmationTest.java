@@ -72,7 +72,7 @@ class RestoresConfirmationTest {
     }
 
     @Test
-    void whatWouldWaitIsRefusedUntilTheConfirmation() {
+    void changesThatWouldWaitAreRefusedUntilTheConfirmation() {
         assertThatThrownBy(() -> cluster.service(ControlFixture.spec("web", "nginx")))
                 .hasMessageContaining("muster swarm confirm");
         assertThatThrownBy(cluster.control.deliveries()::testNotification).hasMessageContaining("muster swarm confirm");
