@@ -327,9 +327,6 @@ public final class CopyList {
     }
 
     public static boolean areNeeded(ClusterState state, Volume volume) {
-        if (UnconfirmedRestores.isIn(state)) {
-            return true;
-        }
         var found = VolumeState.of(state, volume);
         // After all hosts were off, the day is over before a home that has not survived counts as down.
         boolean awaited = found instanceof VolumeState.Unconfirmed
