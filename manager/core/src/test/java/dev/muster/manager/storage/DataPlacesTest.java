@@ -15,6 +15,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeOptions;
+import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -171,6 +172,30 @@ class DataPlacesTest {
         cluster.removeNode(home);
         run(kind);
         assertThat(running()).map(Task::getNodeId).hasSize(1).doesNotContain(home);
+    }
+
+    @Test
+    void aWriterOnSharedStorageMovesOnceItIsFrozen() {
+        var leased = new FailoverCluster(1, 2);
+        var spec = Specs.replicated("db", 1);
+        Specs.addVolume(spec, DIRECTORY, "/data").setType(Mount.Type.BIND);
+        var told = leased.deploy(spec).toBuilder();
+        told.getStatusBuilder().getContainerBuilder().addFoundMounts(Storage.SHARED_DIRECTORY.found());
+        leased.simulation.replace(told.build());
+        leased.run(5);
+        var old = leased.current(told.build());
+        assertThat(Leases.isEnforced(old)).isTrue();
+        assertThat(old.getLease().getStandbyNode()).isEmpty();
+
+        leased.slow.addAll(leased.state().nodes().keySet());
+        leased.lose(old.getNodeId(), false);
+        leased.run(300);
+        assertThat(leased.cluster.task("db").getId()).isEqualTo(old.getId());
+
+        leased.slow.clear();
+        leased.run(30);
+        assertThat(leased.cluster.task("db").getNodeId()).isNotIn("", old.getNodeId());
+        assertThat(leased.cluster.task("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
     }
 
     @Test
