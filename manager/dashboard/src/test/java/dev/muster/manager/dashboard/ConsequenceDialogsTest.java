@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
+import dev.muster.api.Node;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -13,6 +14,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.service.ServiceView;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.storage.FilledVolumes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +123,64 @@ class ConsequenceDialogsTest {
         assertThat(post("plan-remove-services", marked))
                 .containsSubsequence("app.example.com is no longer served.", "data1 keeps its data");
         assertThat(app()).isEqualTo(before);
+    }
+
+    private Map<String, String> database(String volume) {
+        return new HashMap<>(Map.of(
+                "stack",
+                "shop",
+                "file",
+                "{services: {app: {image: app, volumes: ['data:/data']}}, volumes: {data: {name: " + volume + "}}}"));
+    }
+
+    private void deployWithData() {
+        deploy(database("first").getOrDefault("file", ""));
+        var node = Node.newBuilder().setId("elm").build();
+        cluster.log.propose(
+                new ChangeSetBuilder(cluster.now, "test").create(node).build());
+        FilledVolumes.writtenBy(app(), cluster.state(), "elm", cluster.now, "first")
+                .forEach(cluster.log::propose);
+    }
+
+    @Test
+    void theEditorDeploysARiskToDataOnlyWithItsBoxTicked() {
+        deployWithData();
+        var fields = database("second");
+        String plan = post("preview", fields);
+        fields.put("previewed", plan.replaceFirst("(?s).*name=\"previewed\" value=\"([^\"]+)\".*", "$1"));
+
+        assertThat(plan).containsPattern("name=\"accept.first\" value=\"1\" data-accept required>");
+        assertThat(post("deploy", fields))
+                .contains("Nothing was changed", "ticking its box")
+                .doesNotContain("--accept");
+        assertThat(post("deploy", FormFields.with(fields, "accept.first", "1"))).contains("is being deployed");
+    }
+
+    @Test
+    void theSettingsFormAndTheRollbackDialogSendTheirBoxes() {
+        deployWithData();
+        var typed = form("services/shop_app", Map.of());
+        typed.replaceAll((_, value) -> value.equals("first") ? "second" : value);
+        String plan = post("plan-change", typed);
+
+        assertThat(plan).contains("name=\"accept.first\" value=\"1\" form=\"form-save\"");
+        assertThat(post("change", RenderedForm.fields(plan))).contains("is changed");
+
+        FilledVolumes.writtenBy(app(), cluster.state(), "elm", cluster.now, "first", "second")
+                .forEach(cluster.log::propose);
+        var dialog = RenderedForm.fields(post("plan-rollback", ServiceView.fields(app())));
+        assertThat(dialog).containsKey("accept.second");
+        assertThat(post("rollback", dialog)).contains("rolls back");
+    }
+
+    @Test
+    void theScaleDialogAsksBeforeASecondWriter() {
+        deployWithData();
+        var fields = FormFields.with(ServiceView.fields(app()), "replicas", "2");
+
+        assertThat(post("plan-scale", fields)).contains("would write to", "name=\"accept.first\"");
+        assertThat(post("scale", fields)).contains("Nothing was changed");
+        assertThat(post("scale", FormFields.with(fields, "accept.first", "1"))).contains("is scaled to 2 tasks");
     }
 
     private void deployWithConfig() {

@@ -9,6 +9,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.FollowStackRequest;
 import dev.muster.api.FollowStackResponse;
 import dev.muster.api.FollowedStack;
+import dev.muster.api.GetHealthRequest;
 import dev.muster.api.GitSource;
 import dev.muster.api.ListFollowedStacksRequest;
 import dev.muster.api.ListFollowedStacksResponse;
@@ -130,6 +131,22 @@ class FollowingTest {
                         .setVersion(web().getMeta().getVersion())
                         .setRollback(true)
                         .build());
+    }
+
+    @Test
+    void aCommitThatPutsDataAtRiskIsRefusedAndShowsInTheStatus() throws IOException {
+        var file = "{services: {web: {image: web, volumes: ['%1$s:/data']}}, volumes: {%1$s: {}}}";
+        server.commit(FILE, file.formatted("data"));
+        follow(source());
+        FilledVolumes.writtenBy(web(), cluster.state(), ControlFixture.WORKER, Instant.EPOCH, "shop_data")
+                .forEach(cluster.log::propose);
+        server.commit(FILE, file.formatted("typo"));
+        after(60);
+
+        assertThat(status().getFailure().getDetail()).endsWith("the label muster.accept=shop_data");
+        var health = cluster.control.status().get(GetHealthRequest.getDefaultInstance());
+        assertThat(health.getProblemsList())
+                .anyMatch(problem -> problem.getWhy().contains("was not deployed"));
     }
 
     @Test
