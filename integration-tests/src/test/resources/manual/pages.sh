@@ -67,7 +67,7 @@ set_up() {
     moving-volumes)
         # The volume starts on node-2, as on the page.
         docker node update --availability pause node-1 && docker node update --availability pause node-3
-        echo '{services: {db: {image: myimage, volumes: ["db:/data"]}}, volumes: {db: {}}}' | muster stack deploy --timeout 2m -c - shop
+        echo '{services: {db: {image: myimage, volumes: ["db:/var/lib/postgresql/data"]}}, volumes: {db: {}}}' | muster stack deploy --timeout 2m -c - shop
         docker node update --availability active node-1 && docker node update --availability active node-3
         ;;
     notifications) echo http://web.outside.test/ | tee slack-url.txt >monitor-url.txt ;;

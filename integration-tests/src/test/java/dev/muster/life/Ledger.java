@@ -56,7 +56,7 @@ final class Ledger {
             volumes: [*out]
             stop_signal: SIGKILL
             pre_start: [{command: /out/migrate.sh}]
-            deploy: {labels: {muster.canary: "tasks=1,promote=10s"}, update_config: {monitor: 1s}}
+            deploy: {labels: {muster.canary: "tasks=1,promote=10s", muster.writers: several}, update_config: {monitor: 1s}}
         volumes:
           data: {labels: {$POLICY}}
         """;

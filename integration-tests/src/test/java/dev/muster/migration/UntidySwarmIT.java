@@ -114,7 +114,8 @@ class UntidySwarmIT {
         var before = app.views(muster);
         var containers = muster.containers();
 
-        assertThat(cluster.type(1, "muster " + app.deployment() + " 2>&1").ok())
+        assertThat(cluster.type(1, "muster " + app.deployment() + " --detach 2>&1")
+                        .ok())
                 .contains("keeps the volume app_queue_data_");
         assertThat(muster.containers()).isEqualTo(containers);
         cluster.type(

@@ -84,13 +84,15 @@ final class Shop implements AutoCloseable {
         awaitWrites();
     }
 
-    Run deploy(String labels, String grace) {
+    void deploy(String labels, String grace) {
+        tryDeploy("", labels, grace).ok();
+    }
+
+    Run tryDeploy(String options, String labels, String grace) {
         var file = STACK.replace("$DIR", cluster.dir() + "/outside")
                 .replace("$LABELS", labels)
                 .replace("$GRACE", grace);
-        var run = type("muster stack deploy -d -c - shop <<'END'\n" + file + "END");
-        run.ok();
-        return run;
+        return type("muster stack deploy -d " + options + " -c - shop <<'END'\n" + file + "END");
     }
 
     void awaitHome(int host) {

@@ -186,8 +186,14 @@ class StorageIT {
                 () -> assertThat(shop.type("muster backup status").lines())
                         .filteredOn(line -> line.contains("it was deleted. To get the old copy of"))
                         .hasSize(2));
-        assertThat(shop.deploy(BACKUPS + ", muster.standby: 10s", "1s").err())
-                .contains("starts on an empty volume because shop_db was deleted");
+        var labels = BACKUPS + ", muster.standby: 10s";
+        assertThat(shop.tryDeploy("", labels, "1s").err())
+                .contains(
+                        "starts on an empty volume because shop_db was deleted",
+                        "Nothing was changed",
+                        "--accept shop_db");
+        assertThat(shop.type("docker service ls -q -f name=shop").ok()).isEmpty();
+        shop.tryDeploy("--accept shop_db --accept shop_lite", labels, "1s").ok();
         shop.awaitWrites();
         assertThat(shop.type("muster volume restore shop_db").err()).contains("muster volume promote --force shop_db");
 
