@@ -12,6 +12,7 @@ import dev.muster.api.PayloadUsers;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
 import java.util.List;
@@ -70,9 +71,11 @@ final class Configs implements PayloadKind {
                 .setVersion(before.meta().getVersion())
                 .setReplace(true)
                 .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setSpec(ConfigSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateConfig(), request.build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getConfig().getMeta(), response.getServicesMap());
     }

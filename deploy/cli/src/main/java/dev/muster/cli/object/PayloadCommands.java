@@ -5,6 +5,7 @@ import dev.muster.api.Annotations;
 import dev.muster.api.Driver;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.text.LetterCase;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
@@ -168,7 +169,7 @@ public final class PayloadCommands {
     }
 
     private static Flags updateFlags() {
-        return new Flags()
+        return Acceptance.addTo(new Flags())
                 .bool("detach", 'd', "Return immediately: do not wait until the services have the new content")
                 .list("label-add", "Add or update labels: KEY=VALUE")
                 .list("label-rm", "Remove labels")

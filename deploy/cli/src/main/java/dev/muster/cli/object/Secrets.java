@@ -12,6 +12,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.call.ControlCalls;
+import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ConsequenceLines;
 import dev.muster.cli.command.Invocation;
@@ -81,9 +82,11 @@ final class Secrets implements PayloadKind {
                 .setVersion(before.meta().getVersion())
                 .setReplace(true)
                 .setShowsConsequences(true)
+                .addAllAccepted(Acceptance.names(invocation))
                 .setSpec(SecretSpec.newBuilder().setData(data).setAnnotations(annotations));
         var response = invocation.call(ControlCalls.updateSecret(), request.build());
         ConsequenceLines.warn(invocation, response.getConsequencesList());
+        Acceptance.noteUnused(invocation, response.getConsequencesList());
         response.getWarningsList().forEach(invocation::warn);
         return new Updated(response.getSecret().getMeta(), response.getServicesMap());
     }

@@ -87,6 +87,7 @@ record PayloadActions(Calls calls) {
                         .setId(secret.getId())
                         .setVersion(form.number("version"))
                         .setReplace(true)
+                        .addAllAccepted(form.accepted())
                         .setSpec(secret.getSpec().toBuilder().setData(data(form)))
                         .build());
         return replaced(Names.of(secret), answer.getServicesMap().values()).withWarnings(answer.getWarningsList());
@@ -126,6 +127,7 @@ record PayloadActions(Calls calls) {
                         .setId(config.getId())
                         .setVersion(form.number("version"))
                         .setReplace(true)
+                        .addAllAccepted(form.accepted())
                         .setSpec(config.getSpec().toBuilder().setData(data(form)))
                         .build());
         return replaced(Names.of(config), answer.getServicesMap().values()).withWarnings(answer.getWarningsList());

@@ -71,7 +71,7 @@ public final class Configs {
     }
 
     public UpdateConfigResponse update(UpdateConfigRequest request) {
-        var report = new ChangeReport(request.getShowsConsequences());
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
         var updated = calls.reportingTo(report)
                 .update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
         return UpdateConfigResponse.newBuilder()

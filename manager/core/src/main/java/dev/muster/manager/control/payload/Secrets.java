@@ -60,7 +60,7 @@ public final class Secrets {
     }
 
     public UpdateSecretResponse update(UpdateSecretRequest request) {
-        var report = new ChangeReport(request.getShowsConsequences());
+        var report = new ChangeReport(request.getShowsConsequences(), request.getAcceptedList());
         var updated = calls.reportingTo(report)
                 .update(request.getId(), request.getVersion(), request.getSpec(), request.getReplace());
         return UpdateSecretResponse.newBuilder()

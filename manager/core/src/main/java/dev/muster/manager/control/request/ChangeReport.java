@@ -3,6 +3,7 @@ package dev.muster.manager.control.request;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Consequence;
 import dev.muster.api.ConsequenceLists;
+import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.consequence.UnseenLosses;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -87,7 +88,7 @@ public final class ChangeReport {
                 .collect(Collectors.groupingBy(Consequence::getService, TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .map(of -> "give the service " + of.getKey() + " the label muster.accept="
+                .map(of -> "give the service " + of.getKey() + " the label " + VolumeLabels.ACCEPT.key() + "="
                         + String.join(",", ConsequenceLists.toAccept(of.getValue())))
                 .collect(Collectors.joining(", and "));
     }
