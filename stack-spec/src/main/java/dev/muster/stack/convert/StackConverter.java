@@ -52,22 +52,25 @@ public final class StackConverter {
                     && entry.find(ClusterVolumeConverter.KEY).isPresent()) {
                 volumes.convert(name, entry).ifPresent(result::addClusterVolumes);
             } else if (field.value() instanceof Value.Mapping entry) {
-                warnOfLabels(name, entry, result);
+                checkLabels(name, entry, result);
             }
         });
         return result.build();
     }
 
     /** Managers get the labels of a volume only with its mounts, and none of an external one. */
-    private void warnOfLabels(String name, Value.Mapping volume, StackSpec.Builder result) {
+    private void checkLabels(String name, Value.Mapping volume, StackSpec.Builder result) {
         var full = namespace.nameOf(name, volume);
-        var labels = namespace.labels(volume).keySet();
+        var labels = namespace.labels(volume);
         if (volume.flag("external")) {
-            context.warnings().addAll(LabelPlace.EXTERNAL_VOLUME.warnings("volume " + name, labels));
+            LabelPlace.EXTERNAL_VOLUME
+                    .refusal(labels)
+                    .ifPresent(refusal ->
+                            context.problems().add(volume.keyAt("labels"), "volume " + name + ": " + refusal));
         } else if (result.getServicesList().stream()
                 .flatMap(service -> service.getTask().getContainer().getMountsList().stream())
                 .noneMatch(mount -> mount.getSource().equals(full))) {
-            context.warnings().addAll(LabelPlace.VOLUME.warnings("volume " + name, labels));
+            context.warnings().addAll(LabelPlace.VOLUME.warnings("volume " + name, labels.keySet()));
         }
     }
 

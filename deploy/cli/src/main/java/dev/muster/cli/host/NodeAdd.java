@@ -88,7 +88,9 @@ public final class NodeAdd {
         List<Target> targets =
                 invocation.operands().stream().map(Target::parse).distinct().toList();
         var labels = Pairs.map(invocation.list("label"));
-        LabelPlace.NODE.warnings("--label", labels.keySet()).forEach(invocation::warn);
+        LabelPlace.NODE.refusal(labels).ifPresent(refusal -> {
+            throw new CommandFailure("invalid --label: " + refusal);
+        });
         if (labels.containsKey("")) {
             throw new CommandFailure("invalid --label: expected KEY=VALUE");
         }

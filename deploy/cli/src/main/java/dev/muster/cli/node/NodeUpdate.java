@@ -5,7 +5,6 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.label.LabelPlace;
 import dev.muster.api.text.ShownText;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
@@ -65,10 +64,7 @@ final class NodeUpdate {
                         ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
                 .getNode();
         invocation.print(name);
-        LabelPlace.NODE
-                .warnings(
-                        "node " + name, Pairs.map(invocation.list("label-add")).keySet())
-                .forEach(invocation::warn);
+
         startingEmpty.forEach(text -> invocation.warn(ShownText.line(text)));
         var wait = new NodeWait(invocation, node, name);
         if (timeout.isPresent()) {

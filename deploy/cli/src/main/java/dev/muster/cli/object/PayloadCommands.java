@@ -3,7 +3,6 @@ package dev.muster.cli.object;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.Driver;
-import dev.muster.api.label.LabelPlace;
 import dev.muster.api.text.LetterCase;
 import dev.muster.cli.command.Acceptance;
 import dev.muster.cli.command.Command;
@@ -98,7 +97,6 @@ public final class PayloadCommands {
                 .filter(name -> !name.isEmpty())
                 .map(name -> Driver.newBuilder().setName(name).build());
         invocation.print(kind.create(invocation, annotations.build(), templating));
-        warnOfLabels(invocation, annotations.getName(), "label");
     }
 
     private static Flags listFlags() {
@@ -188,7 +186,6 @@ public final class PayloadCommands {
             var updated = kind.update(invocation, before, annotations.build(), data);
             invocation.print(
                     (updated.meta().equals(before.meta()) ? "Unchanged " : "Updating ") + kind.word() + " " + name);
-            warnOfLabels(invocation, name, "label-add");
             return new TreeMap<>(updated.services());
         });
         services.values().stream().sorted().forEach(service -> invocation.print("Updating service " + service));
@@ -206,13 +203,5 @@ public final class PayloadCommands {
             throw invocation.failure("nothing to change: specify a file, or - for standard input");
         }
         return ByteString.EMPTY;
-    }
-
-    private void warnOfLabels(Invocation invocation, String name, String flag) {
-        (secret ? LabelPlace.SECRET : LabelPlace.CONFIG)
-                .warnings(
-                        kind.word() + " " + name,
-                        Pairs.map(invocation.list(flag)).keySet())
-                .forEach(invocation::warn);
     }
 }

@@ -1,6 +1,5 @@
 package dev.muster.cli.volume;
 
-import dev.muster.api.label.LabelPlace;
 import dev.muster.api.text.JsonValue;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Consent;
@@ -100,11 +99,8 @@ public final class VolumeCommands {
         volume.put("DriverOpts", Pairs.map(flags.list("opt")));
         volume.put("Labels", Pairs.map(flags.list("label")));
         ClusterCommands.spec(invocation).ifPresent(spec -> volume.put("ClusterVolumeSpec", spec));
-        var name = invocation.post(VOLUMES.part("create"), Json.compact(volume)).text("Name");
-        LabelPlace.VOLUME
-                .warnings("volume " + name, Pairs.map(flags.list("label")).keySet())
-                .forEach(invocation::warn);
-        invocation.print(name);
+        invocation.print(
+                invocation.post(VOLUMES.part("create"), Json.compact(volume)).text("Name"));
     }
 
     private static void inspect(Invocation invocation) {

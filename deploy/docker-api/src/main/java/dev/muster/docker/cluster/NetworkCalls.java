@@ -93,11 +93,11 @@ record NetworkCalls(NodeNetworks here, Supplier<Calls> manager) {
         if (isInCluster(name)) {
             throw exists(name);
         }
+        ControlFailure.check(LabelPlace.NETWORK.refusal(spec.getAnnotations().getLabelsMap()));
         var network = here.own().get().create(spec);
         return CreateNetworkResponse.newBuilder()
                 .setNetwork(network)
                 .addAllWarnings(LocalNetworkCheck.warnings(network.getSpec()))
-                .addAllWarnings(LabelPlace.NETWORK.warnings(network.getSpec().getAnnotations()))
                 .build();
     }
 

@@ -11,9 +11,7 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
-import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.Rule;
 
 /** Secrets and configs. */
@@ -44,7 +42,7 @@ final class PayloadRoutes {
                     var message = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
                     var secret = calls.call(ControlCalls.createSecret(), message.build())
                             .getSecret();
-                    WarningLog.write(LabelPlace.SECRET.warnings(secret.getSpec().getAnnotations()));
+
                     return Json.object().put("ID", secret.getId());
                 });
         routes.call(
@@ -84,7 +82,7 @@ final class PayloadRoutes {
                     var message = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
                     var config = calls.call(ControlCalls.createConfig(), message.build())
                             .getConfig();
-                    WarningLog.write(LabelPlace.CONFIG.warnings(config.getSpec().getAnnotations()));
+
                     return Json.object().put("ID", config.getId());
                 });
         routes.call(

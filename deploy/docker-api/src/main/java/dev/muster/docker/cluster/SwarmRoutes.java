@@ -8,9 +8,7 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.label.LabelPlace;
 import dev.muster.docker.form.ClusterForms;
-import dev.muster.docker.request.WarningLog;
 import dev.muster.rpc.UserRole;
 
 /** The routes that managers serve for the cluster itself and for its nodes. */
@@ -63,9 +61,6 @@ final class SwarmRoutes {
                             .setVersion(request.version("node"))
                             .setSpec(request.body(ClusterForms.NODE));
                     calls.call(ControlCalls.updateNode(), message.build());
-                    WarningLog.write(LabelPlace.NODE.warnings(
-                            "node " + request.id(),
-                            message.getSpec().getAnnotations().getLabelsMap().keySet()));
                 });
         routes.call(
                 "DELETE",

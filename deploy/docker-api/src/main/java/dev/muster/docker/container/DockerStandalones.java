@@ -7,7 +7,6 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.call.ControlCalls;
 import dev.muster.api.call.NodeCalls;
-import dev.muster.api.container.ContainerIds;
 import dev.muster.api.image.Architectures;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.network.PredefinedNetwork;
@@ -23,6 +22,7 @@ import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.gate.Calls;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -74,14 +74,14 @@ record DockerStandalones(
 
     private CreateContainerResponse make(StandaloneSpec spec) throws InterruptedException {
         checkPlatform(spec.getPlatform(), Architectures.ofThisMachine());
+        ControlFailure.check(LabelPlace.CONTAINER.refusal(spec.getContainer().getLabelsMap()));
+        spec.getContainer()
+                .getMountsList()
+                .forEach(mount -> ControlFailure.check(
+                        LabelPlace.VOLUME.refusal(mount.getVolume().getLabelsMap())));
         var made = containers.create(spec);
         record.accept(made.getId(), "CreateContainer");
-        var answer = made.toBuilder()
-                .addAllWarnings(LabelPlace.CONTAINER.warnings(
-                        "container " + ContainerIds.shortId(made.getId()),
-                        spec.getContainer().getLabelsMap().keySet()));
-        spec.getContainer().getMountsList().forEach(mount -> answer.addAllWarnings(LabelPlace.VOLUME.warnings(mount)));
-        return answer.build();
+        return made;
     }
 
     private CreateContainerResponse createByCall(StandaloneSpec spec) {

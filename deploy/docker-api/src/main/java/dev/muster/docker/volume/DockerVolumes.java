@@ -16,7 +16,6 @@ import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.request.Pruning;
-import dev.muster.docker.request.WarningLog;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
@@ -174,7 +173,7 @@ public record DockerVolumes(
                             CreateClusterVolumeRequest.newBuilder()
                                     .setSpec(spec)
                                     .build());
-            WarningLog.write(LabelPlace.CLUSTER_VOLUME.warnings(spec.getAnnotations()));
+
             request.respond(201, ClusterVolumeJson.of(created.getVolume()));
             return;
         }
@@ -182,15 +181,14 @@ public record DockerVolumes(
             name = name();
             labels.put(Volume.ANONYMOUS_LABEL, "");
         }
+        LabelPlace.VOLUME
+                .refusal(labels, volumes.inspect(name).map(Volume::labels).orElse(Map.of()))
+                .ifPresent(refusal -> {
+                    throw new HttpFailure(400, refusal);
+                });
         Volume volume = volumes.create(
                 new VolumeRequest(name, body.path("Driver").asText(""), texts(body, "DriverOpts"), labels, false));
-        var json = VolumeJson.of(volume);
-        var warnings = LabelPlace.VOLUME.warnings("volume " + name, labels.keySet());
-        if (!warnings.isEmpty()) {
-            WarningLog.write(warnings);
-            json.putObject("Status").put("Warning", String.join("; ", warnings));
-        }
-        request.respond(201, json);
+        request.respond(201, VolumeJson.of(volume));
     }
 
     private String name() {

@@ -102,11 +102,11 @@ class DockerVolumesTest {
     }
 
     @Test
-    void warnsThatABackupLabelHasNoEffectHere() throws IOException {
+    void refusesABackupLabelThatHasNoEffectHere() throws IOException {
         var made = api.ask("POST", "/volumes/create", "{\"Name\":\"db\",\"Labels\":{\"muster.backup\":\"@daily\"}}");
 
-        assertThat(made.status()).isEqualTo(201);
-        assertThat(made.body()).contains("\"Status\":{\"Warning\":", "outside the mount of a service");
+        assertThat(made.status()).isEqualTo(400);
+        assertThat(made.body()).contains("outside the mount of a service");
     }
 
     @ParameterizedTest

@@ -8,14 +8,12 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.call.ControlCalls;
-import dev.muster.api.label.LabelPlace;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.gate.Calls;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.dashboard.view.Nodes;
 import dev.muster.manager.dashboard.view.node.NodeSettings;
-import java.util.List;
 
 /** Actions on nodes. One request. */
 record NodeActions(Calls calls) {
@@ -82,8 +80,7 @@ record NodeActions(Calls calls) {
         NodeSpec.Builder spec = before.getSpec().toBuilder();
         spec.getAnnotationsBuilder().putLabels(parts[0], value);
         Node after = update(form, spec);
-        String message = Nodes.name(after) + " has the label " + parts[0] + "=" + value + "."
-                + String.join("", LabelPlace.NODE.warnings(" Warning", List.of(parts[0])));
+        String message = Nodes.name(after) + " has the label " + parts[0] + "=" + value + ".";
         return there
                 ? undoable(message, after, "node-label", "label", parts[0] + "=" + former)
                 : undoable(message, after, "node-unlabel", "key", parts[0]);

@@ -3,11 +3,13 @@ package dev.muster.api.label;
 import dev.muster.api.Annotations;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.image.ImageBuilds;
 import dev.muster.api.text.LetterCase;
 import dev.muster.api.text.ShownText;
 import dev.muster.api.text.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Where labels can be given, and which of Muster's own have an effect there. Any other that begins with {@code muster.} is
- * reported, but not refused: any label is valid. Pure.
+ * refused if it is new, and reported if its object has it already. Pure.
  */
 public enum LabelPlace {
     SERVICE("a service", "put it under deploy.labels, or set it with --label of a service"),
@@ -64,11 +66,53 @@ public enum LabelPlace {
 
     /** The owner is named as in "service web". */
     public List<String> warnings(String owner, Collection<String> labels) {
+        return withoutEffect(labels)
+                .map(text -> ShownText.line(owner + ": " + text))
+                .toList();
+    }
+
+    private Stream<String> withoutEffect(Collection<String> labels) {
         return labels.stream()
                 .filter(key -> LetterCase.lower(key).startsWith(Labels.PREFIX) && !has(key))
                 .sorted()
-                .map(key -> ShownText.line(owner + ": the label " + key + " has no effect on " + words + hint(key)))
-                .toList();
+                .map(key -> "the label " + key + " has no effect on " + words + hint(key));
+    }
+
+    /** Why an object cannot get these labels; empty if it has all those without an effect already. */
+    public Optional<String> refusal(Map<String, String> wanted, Map<String, String> present) {
+        // Clients send back the label that earlier releases have put on containers.
+        var added =
+                wanted.keySet().stream().filter(key -> !present.containsKey(key) && !key.equals(ImageBuilds.ID_LABEL));
+        return withoutEffect(added.toList()).findFirst().map(ShownText::line);
+    }
+
+    /** The same for a new object. */
+    public Optional<String> refusal(Map<String, String> wanted) {
+        return refusal(wanted, Map.of());
+    }
+
+    /** The same for a service, its containers and its mounts. What an earlier spec has in the same place may stay. */
+    public static Optional<String> refusal(ServiceSpec spec, List<ServiceSpec> earlier) {
+        var container = spec.getTask().getContainer();
+        var ofService = new HashMap<String, String>();
+        var ofContainer = new HashMap<String, String>();
+        var ofMounts = new HashMap<String, Map<String, String>>();
+        for (var old : earlier) {
+            ofService.putAll(old.getAnnotations().getLabelsMap());
+            ofContainer.putAll(old.getTask().getContainer().getLabelsMap());
+            for (var mount : old.getTask().getContainer().getMountsList()) {
+                ofMounts.computeIfAbsent(name(mount), _ -> new HashMap<>())
+                        .putAll(mount.getVolume().getLabelsMap());
+            }
+        }
+        return SERVICE.refusal(spec.getAnnotations().getLabelsMap(), ofService)
+                .or(() -> CONTAINER.refusal(container.getLabelsMap(), ofContainer))
+                .or(() -> container.getMountsList().stream()
+                        .flatMap(mount -> MOUNT
+                                .refusal(mount.getVolume().getLabelsMap(), ofMounts.getOrDefault(name(mount), Map.of()))
+                                .map(text -> name(mount) + ": " + text)
+                                .stream())
+                        .findFirst());
     }
 
     private String hint(String key) {

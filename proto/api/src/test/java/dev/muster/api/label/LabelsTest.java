@@ -9,6 +9,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,18 @@ class LabelsTest {
 
         assertThat(Labels.ALL.stream().flatMap(label -> label.problem(labels).stream()))
                 .containsExactly("label " + key + ": " + problem);
+    }
+
+    @Test
+    void aLabelWithoutEffectMayStayButNotSpread() {
+        var stored = ServiceSpec.newBuilder();
+        stored.getAnnotationsBuilder().putLabels("muster.bakup", "@daily");
+        var earlier = List.of(stored.build());
+        assertThat(LabelPlace.refusal(stored.build(), earlier)).isEmpty();
+
+        stored.getTaskBuilder().getContainerBuilder().putLabels("muster.bakup", "@daily");
+        assertThat(LabelPlace.refusal(stored.build(), earlier))
+                .hasValueSatisfying(text -> assertThat(text).contains("on a container"));
     }
 
     @Test

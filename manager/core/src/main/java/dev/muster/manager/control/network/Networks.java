@@ -60,6 +60,8 @@ public final class Networks {
 
     public CreateNetworkResponse create(CreateNetworkRequest request) {
         ControlFailure.check(() -> NetworkSpecCheck.check(request.getSpec()));
+        ControlFailure.check(
+                LabelPlace.NETWORK.refusal(request.getSpec().getAnnotations().getLabelsMap()));
         var id = Ids.create(random);
         var written = transactions.write("CreateNetwork", Network.class, (state, changes) -> {
             var network = created(state, id, request.getSpec());
@@ -70,7 +72,6 @@ public final class Networks {
         return CreateNetworkResponse.newBuilder()
                 .setNetwork(transactions.afterwards().network(id).orElse(written))
                 .addAllWarnings(warnings(transactions.read(), request.getSpec()))
-                .addAllWarnings(LabelPlace.NETWORK.warnings(request.getSpec().getAnnotations()))
                 .build();
     }
 

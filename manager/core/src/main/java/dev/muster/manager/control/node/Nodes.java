@@ -111,6 +111,9 @@ public final class Nodes {
         var written = transactions.write("UpdateNode", Node.class, (state, changes) -> {
             var node = Lookup.node(state, request.getId());
             VersionCheck.require(request.getVersion(), node.getMeta(), node.getSpecChangedAfter());
+            ControlFailure.check(LabelPlace.NODE.refusal(
+                    request.getSpec().getAnnotations().getLabelsMap(),
+                    node.getSpec().getAnnotations().getLabelsMap()));
             if (request.getSpec().getRole() == NodeRole.ROLE_WORKER
                     && node.getSpec().getRole() != NodeRole.ROLE_WORKER) {
                 ManagerQuorum.requireDemotion(state, node).forEach(changes::require);

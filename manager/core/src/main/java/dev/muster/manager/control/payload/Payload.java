@@ -8,9 +8,11 @@ import dev.muster.api.Names;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.check.PayloadCheck;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.object.StoredObjects;
+import java.util.Map;
 
 /** One version of a secret or config. All versions share a name. Pure. */
 public record Payload(Message object) {
@@ -45,6 +47,12 @@ public record Payload(Message object) {
 
     public ObjectKey key() {
         return StoredObjects.key(object);
+    }
+
+    /** Refuses labels without an effect, except those that the stored version has. */
+    public void requireLabels(Map<String, String> stored) {
+        var place = object instanceof Secret ? LabelPlace.SECRET : LabelPlace.CONFIG;
+        ControlFailure.check(place.refusal(annotations().getLabelsMap(), stored));
     }
 
     public Annotations annotations() {

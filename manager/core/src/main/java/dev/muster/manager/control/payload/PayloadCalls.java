@@ -37,6 +37,7 @@ record PayloadCalls<T extends Message>(
     T create(Message spec) {
         Payload.check(spec);
         var wanted = Payload.of(Ids.create(random), spec);
+        wanted.requireLabels(Map.of());
         return write("Create", (state, changes) -> {
             var name = wanted.annotations().getName();
             if (state.idNamed(kind, name).isPresent()) {
@@ -75,6 +76,7 @@ record PayloadCalls<T extends Message>(
             if (!stored.differsOnlyInLabels(requested)) {
                 throw ControlFailure.invalid("only updates to Labels are allowed");
             }
+            requested.requireLabels(stored.annotations().getLabelsMap());
             var relabelled = stored.withLabelsOf(requested);
             changes.update(relabelled.object());
             return relabelled;
@@ -91,6 +93,7 @@ record PayloadCalls<T extends Message>(
             requireVersion(stored, version);
             var wanted = stored.specReplacedBy(requested);
             Payload.check(wanted);
+            requested.requireLabels(stored.annotations().getLabelsMap());
             var versions = new PayloadVersions(state, changes);
             var current = versions.put(stored, Payload.of(id, wanted));
             new RouteAdmission(state, versions.secrets(), Set.of(), clock.instant()).require(List.of());

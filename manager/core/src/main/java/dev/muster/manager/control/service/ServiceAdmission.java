@@ -3,6 +3,7 @@ package dev.muster.manager.control.service;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.api.label.Labels;
 import dev.muster.api.label.RouteLabels;
 import dev.muster.api.network.PredefinedNetwork;
@@ -14,6 +15,7 @@ import dev.muster.manager.state.index.Selections;
 import dev.muster.manager.storage.VolumePolicies;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -67,6 +69,10 @@ public record ServiceAdmission(
             MigrationGuards.requireNotLeft(state, spec);
         }
         requireExceptListeners(spec, stored);
+        ControlFailure.check(LabelPlace.refusal(
+                spec,
+                stored.map(service -> List.of(service.getSpec(), service.getPreviousSpec()))
+                        .orElse(List.of())));
         PublishedPorts.requireNoListener(
                 state,
                 spec.getEndpoint(),

@@ -11,6 +11,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.UpdateMessages;
@@ -210,6 +211,8 @@ final class StackPlan {
             return;
         }
         StackCheck.within("network " + name, () -> {
+            ControlFailure.check(
+                    LabelPlace.NETWORK.refusal(spec.getAnnotations().getLabelsMap()));
             var network = Networks.created(state, Ids.create(random), spec);
             newNetworks.add(network);
             changes.create(network);
@@ -233,6 +236,10 @@ final class StackPlan {
                 .flatMap(id -> state.object(new ObjectKey(kind, id)))
                 .map(Payload::new)
                 .orElse(null);
+        StackCheck.within(
+                ObjectKey.word(kind) + " " + name,
+                () -> wanted.requireLabels(
+                        stored == null ? Map.of() : stored.annotations().getLabelsMap()));
         if (stored == null) {
             var created = versions.create(wanted);
             act(StackAction.Action.CREATE, kind, name, created.key().id());

@@ -14,6 +14,7 @@ import dev.muster.api.Names;
 import dev.muster.api.RemoveClusterVolumeRequest;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateClusterVolumeRequest;
+import dev.muster.api.label.LabelPlace;
 import dev.muster.api.volume.ClusterVolumes;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
@@ -73,6 +74,8 @@ public final class ClusterVolumeRequests {
         var name = spec.getAnnotations().getName();
         var stored = state.clusterVolumes().get(name);
         if (stored == null) {
+            ControlFailure.check(
+                    LabelPlace.CLUSTER_VOLUME.refusal(spec.getAnnotations().getLabelsMap()));
             var volume = ClusterVolume.newBuilder().setId(name).setSpec(spec).build();
             changes.create(volume);
             return volume;

@@ -268,13 +268,11 @@ class RouteAdmissionTest {
     }
 
     @Test
-    void aMisspeltOrMisplacedLabelGetsAWarning() {
+    void aMisspeltLabelIsRefused() {
         var spec = spec("s_web");
         spec.getAnnotationsBuilder().putLabels("muster.routes", "a.example");
-        spec.getTaskBuilder().getContainerBuilder().putLabels("muster.route", "a.example");
 
-        assertThat(String.join("\n", deploy(spec)))
-                .contains("did you mean muster.route?", "put it under deploy.labels");
+        assertThatThrownBy(() -> deploy(spec)).hasMessageContaining("did you mean muster.route?");
     }
 
     @Test

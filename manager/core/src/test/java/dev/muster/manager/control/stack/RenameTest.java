@@ -80,20 +80,25 @@ class RenameTest {
     }
 
     @Test
-    void labelsWithoutEffectAreReportedWhereverTheyAre() {
-        var spec = service("shop_db", "postgres", "/data");
-        spec.getAnnotationsBuilder().putLabels("muster.backup", "@daily");
-        var container = spec.getTaskBuilder()
+    void newLabelsWithoutEffectAreRefusedWhereverTheyAre() {
+        var onService = service("shop_db", "postgres", "/data");
+        onService.getAnnotationsBuilder().putLabels("muster.backup", "@daily");
+        var onContainer = service("shop_db", "postgres", "/data");
+        onContainer.getTaskBuilder().getContainerBuilder().putLabels("muster.rout", "a.test");
+        var onVolume = service("shop_db", "postgres", "/data");
+        onVolume.getTaskBuilder()
                 .getContainerBuilder()
-                .putLabels("muster.backup.before", "dump")
-                .putLabels("muster.rout", "a.test");
-        container.getMountsBuilder(0).getVolumeBuilder().putLabels("muster.ingress", "false");
+                .getMountsBuilder(0)
+                .getVolumeBuilder()
+                .putLabels("muster.bakup", "@daily");
 
-        assertThat(deploy(false, spec))
-                .containsExactly(
-                        "service shop_db: the label muster.backup has no effect on a service: set it on a volume of a stack file, or with volume-label in --mount of a service",
-                        "service shop_db: the label muster.backup.before has no effect on a container: put it under deploy.labels, or set it with --label of a service",
-                        "service shop_db: the label muster.rout has no effect on a container: did you mean muster.route?",
-                        "volume shop_db: the label muster.ingress has no effect on a volume: set it on a node");
+        assertThatThrownBy(() -> deploy(false, onService))
+                .hasMessageContaining(
+                        "service shop_db: the label muster.backup has no effect on a service: set it on a volume");
+        assertThatThrownBy(() -> deploy(false, onContainer))
+                .hasMessageContaining("on a container: did you mean muster.route?");
+        assertThatThrownBy(() -> deploy(false, onVolume))
+                .hasMessageContaining(
+                        "volume shop_db: the label muster.bakup has no effect on a volume: did you mean muster.backup?");
     }
 }
