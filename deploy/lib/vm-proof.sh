@@ -212,7 +212,9 @@ has "processes left" 0 "pgrep -fc 'MusterdMain|containerd-shim|$server'"
 has "program" gone '[ -e /usr/lib/muster ] || echo gone'
 has "state" kept '[ -e /var/lib/muster ] && echo kept'
 step "apt purge muster"
+vm 'mkdir -p /var/lib/muster/volumes/kept/_data && echo rows >/var/lib/muster/volumes/kept/_data/file'
 vm 'DEBIAN_FRONTEND=noninteractive apt-get purge --quiet --yes muster' >"$work/apt" 2>&1 || fails "apt purge: $(tail -15 "$work/apt")"
-has "state" gone '[ -e /var/lib/muster ] || [ -e /etc/muster ] || echo gone'
+has "a volume" rows 'cat /var/lib/muster/volumes/kept/_data/file'
+has "state" 0 'find /var/lib/muster /etc/muster -mindepth 1 -maxdepth 1 ! -name volumes ! -name manager 2>/dev/null | wc -l'
 has "mounts" 0 'grep -c /run/muster /proc/mounts'
 keep_machine

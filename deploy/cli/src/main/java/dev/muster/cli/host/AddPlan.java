@@ -39,7 +39,7 @@ record AddPlan(
         if (host.daemon().isEmpty() && host.has("membership")) {
             throw new CommandFailure(
                     "it has cluster state, but its daemon does not respond: start it ('systemctl start musterd'), or"
-                            + " delete the state and all volumes ('apt purge muster')");
+                            + " delete the state ('apt purge muster', which keeps the volumes)");
         }
         Optional<Node> member = host.daemon().flatMap(daemon -> member(daemon, nodes));
         if (member.isPresent()) {

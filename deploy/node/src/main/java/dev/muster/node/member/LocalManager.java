@@ -115,7 +115,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     /** Creates the cluster. On failure, throws {@code ManagerFailure} and leaves nothing behind. */
     void found(NewCluster cluster) {
         // A crash during an earlier attempt may have left a log that no identity belongs to.
-        ManagerFiles.erase(host);
+        ManagerFiles.eraseRemains(host);
         try {
             start(factory -> factory.found(cluster));
         } catch (RuntimeException e) {
@@ -148,7 +148,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
      * nothing behind.
      */
     void restore(ManagerBackup backup, ManagerRecovery.Self self) {
-        ManagerFiles.erase(host);
+        ManagerFiles.eraseRemains(host);
         try {
             ManagerRecovery.restore(config, self, backup, host.sources());
             resume(

@@ -14,6 +14,8 @@ import java.util.Optional;
 
 /** The files that a manager keeps on its host. */
 final class ManagerFiles {
+    private static final System.Logger LOG = System.getLogger(ManagerFiles.class.getName());
+
     private ManagerFiles() {}
 
     static Path directory(Host host) {
@@ -62,6 +64,16 @@ final class ManagerFiles {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot move the saved states to " + kept + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Makes room for another cluster. Saved states without a log are what a purge of the package has kept. */
+    static void eraseRemains(Host host) {
+        if (!hasKeys(host)) {
+            keepSavedStates(host.options().dataDir)
+                    .ifPresent(kept -> LOG.log(
+                            System.Logger.Level.INFO, "the saved states of an earlier cluster are now in {0}", kept));
+        }
+        erase(host);
     }
 
     /** Deletes the manager's log and keys. */

@@ -91,7 +91,7 @@ public final class MemberFactory {
     public Member join(Membership membership, JoinRequest request, Duration timeout) {
         NodeIdentity identity =
                 enrollment.enroll(membership.managers(), request.getToken(), request.getAvailability(), timeout);
-        ManagerFiles.erase(host);
+        ManagerFiles.eraseRemains(host);
         files.identities().delete();
         files.store(membership, identity);
         TlsContexts tls = tls(identity);
