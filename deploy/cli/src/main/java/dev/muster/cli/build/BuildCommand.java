@@ -103,7 +103,8 @@ public final class BuildCommand {
             id = node.load(
                     Objects.requireNonNull(image.variants().get(own.orElseThrow()))
                             .archive(),
-                    List.copyOf(loaded.keySet()));
+                    List.copyOf(loaded.keySet()),
+                    name -> isOfRegistry(name) && !invocation.is("load"));
             loaded.forEach(this::reportLoaded);
         }
         return id;
@@ -116,6 +117,11 @@ public final class BuildCommand {
         if (!node.self().getControlAvailable()) {
             return Optional.of("this node is not a manager");
         }
+        if (isOfRegistry(name) && !session.isShared(name)) {
+            return Optional.of(
+                    "it has a registry's name, so deploys use the registry's image. Push it, or run `muster image share "
+                            + name.familiar() + "`");
+        }
         try {
             session.checkShare(name);
             return Optional.empty();
@@ -125,6 +131,11 @@ public final class BuildCommand {
             }
             return Optional.of(failure.daemonMessage());
         }
+    }
+
+    /** Whether the name begins with a registry's host. Podman puts localhost before names that have none. */
+    private static boolean isOfRegistry(ImageReference name) {
+        return !Set.of("docker.io", "localhost").contains(name.registry());
     }
 
     /** Gives the node the shared image, for {@code run}, {@code tag} and {@code push}. Returns its id there. */

@@ -124,7 +124,7 @@ final class BuildSession {
         say("Pushing " + name.familiar());
         String digest;
         if (node.isLocal() && image.variants().keySet().equals(Set.of(node.platform()))) {
-            node.load(image.archives().getFirst(), List.of(name));
+            node.load(image.archives().getFirst(), List.of(name), _ -> false);
             digest = node.push(name);
         } else {
             digest = builder.push(image, name);

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The images of the node that the command talks to. */
 record NodeImages(Invocation invocation, NodeInfoResponse self) {
@@ -50,15 +51,27 @@ record NodeImages(Invocation invocation, NodeInfoResponse self) {
         invocation.streams().get(IMAGES.part("get").with("names", id).toString(), body -> Files.copy(body, archive));
     }
 
-    /** Returns the id that the image has on the node. */
-    String load(Path archive, List<ImageReference> names) throws IOException {
+    /**
+     * Returns the id that the image has on the node.
+     *
+     * @param registryFirst whether services still get the registry's image of a name
+     */
+    String load(Path archive, List<ImageReference> names, Predicate<ImageReference> registryFirst) throws IOException {
         var progress = new TransferProgress(invocation.console(), true);
         try (InputStream in = Files.newInputStream(archive)) {
             invocation.streams().post(IMAGES.part("load").toString(), "application/x-tar", in, progress::show);
         }
         String id = progress.digest();
         for (ImageReference name : names) {
-            invocation.daemon().json("POST", IMAGES.name(id).part("tag").with("repo", name.familiar()), "");
+            invocation
+                    .daemon()
+                    .json(
+                            "POST",
+                            IMAGES.name(id)
+                                    .part("tag")
+                                    .with("repo", name.familiar())
+                                    .with("registry-first", registryFirst.test(name)),
+                            "");
         }
         return id;
     }

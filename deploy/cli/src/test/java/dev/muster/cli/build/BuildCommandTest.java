@@ -101,6 +101,14 @@ class BuildCommandTest {
     }
 
     @Test
+    void aRegistrysNameIsNotSharedAndHidesNoPush() {
+        assertThat(lab.ok("build -t r.test/a .", "").err()).contains("muster image share r.test/a:latest");
+
+        assertThat(lab.shares).isEmpty();
+        assertThat(lab.daemon.requests()).anyMatch(request -> request.path().endsWith("&registry-first=1"));
+    }
+
+    @Test
     void aDockerThatTalksToMusterIsNoBuilder() throws IOException {
         lab.program("docker", "echo '{\"Name\":\"Muster\"}'");
         lab.environment.put("PATH", directory + "/bin");

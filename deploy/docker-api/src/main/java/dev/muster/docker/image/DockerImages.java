@@ -91,6 +91,9 @@ public record DockerImages(
     private void tag(DockerRequest request) throws IOException, InterruptedException {
         ImageReference name = reference(request.query("repo"), request.query("tag"));
         images.tag(request.name(), name);
+        if (request.isOn("registry-first")) {
+            images.preferRegistry(name);
+        }
         events.image("tag", images.find(name.toString()).digest(), name.familiar());
 
         request.exchange().respond(201);

@@ -143,6 +143,11 @@ public final class UserImages {
         ImageLoad.name(parts, List.of(name), read(text));
     }
 
+    /** Treats the name like one that was pulled: it does not hide the registry's image. */
+    public void preferRegistry(ImageReference name) {
+        parts.records().markPushed(name.toString());
+    }
+
     /**
      * Pulls the image that the name currently refers to, and keeps it.
      *
