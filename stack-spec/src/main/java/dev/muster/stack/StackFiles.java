@@ -146,6 +146,9 @@ public record StackFiles(
     private StackResult specs(String stack, LoadContext context) {
         Optional<Value.Mapping> merged = load(context, true);
         Optional<StackSpec> specs = merged.map(new StackConverter(stack, context)::convert);
+        if (context.problems().none()) {
+            merged.ifPresent(context.problems()::use);
+        }
         checkEncoding(context);
         Variables variables = context.variables();
         Map<Boolean, List<String>> byValue = variables.names().stream()
@@ -201,6 +204,9 @@ public record StackFiles(
             StackSpec specs = new StackConverter(SOME_STACK, deployment).convert(merged.get());
             if (context.problems().none()) {
                 ManagerRules.check(specs, merged.get(), context.problems());
+            }
+            if (context.problems().none() && encrypted.envFiles().isEmpty()) {
+                context.problems().use(merged.get());
             }
             checkEncoding(context);
         }

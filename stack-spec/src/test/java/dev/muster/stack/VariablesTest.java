@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Variables that are not set, and their effects. */
 class VariablesTest {
@@ -25,6 +26,27 @@ class VariablesTest {
         """)
     void namesTheVariableThatMakesAValueWrong(String line, String expected) {
         assertThat(Stacks.service(line).problems()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "services: {a: {image: a, volumes: ['${X}/:/d']}}",
+                "services: {a: {image: a, volumes: [{type: bind, source: '/srv/${X}', target: /d}]}}",
+                "{services: {a: {image: a, volumes: ['d:/d']}}, volumes: {d: {name: 'db$X'}}}",
+                "services: {a: {image: '${X}app'}}",
+                "services: {a: {image: a, ports: ['${X}80:80']}}"
+            })
+    void refusesAnUnsetVariableInASourceAnImageOrAPort(String file) {
+        assertThat(Stacks.of(file).problems()).contains("needs a variable", "${X:-}", "X is not set");
+    }
+
+    @Test
+    void acceptsAnUnsetVariableThatMayBeEmptyOrIsNotUsed() {
+        var stack = Stacks.of(
+                "services: {a: {image: '${X:-}app', volumes: ['/a:/d$RO']}, b: {image: '${X}b'}, c: {image: '${X}c', profiles: [p]}}",
+                "services: {b: {image: b}}");
+        assertThat(stack.specs().getServicesCount()).isEqualTo(2);
     }
 
     @Test

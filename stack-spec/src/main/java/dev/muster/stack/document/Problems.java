@@ -20,6 +20,8 @@ public final class Problems {
     private final List<Problem> found = new ArrayList<>();
     private final Map<Position, String> remarks = new HashMap<>();
 
+    private final Map<Position, Problem> ifUsed = new HashMap<>();
+
     public void add(Position at, String message) {
         add(at, message, "");
     }
@@ -55,6 +57,23 @@ public final class Problems {
     public void remark(Position at, String text) {
         if (remarks.size() < MAX_REMARKS) {
             remarks.merge(at, text, (earlier, later) -> earlier.contains(later) ? earlier : earlier + ", " + later);
+        }
+    }
+
+    /** Notes a problem that counts only if no later file replaces its value, and no profile leaves it out. */
+    public void addIfUsed(Problem problem) {
+        if (ifUsed.size() < MAX_REMARKS) {
+            ifUsed.putIfAbsent(problem.at(), problem);
+        }
+    }
+
+    /** Adds those of {@link #addIfUsed} whose places are part of the value. */
+    public void use(Value value) {
+        Optional.ofNullable(ifUsed.remove(value.at())).ifPresent(this::add);
+        switch (value) {
+            case Value.Mapping mapping -> mapping.fields().values().forEach(field -> use(field.value()));
+            case Value.Sequence sequence -> sequence.items().forEach(this::use);
+            case Value.Scalar _ -> {}
         }
     }
 

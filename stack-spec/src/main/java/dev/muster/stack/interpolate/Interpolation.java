@@ -7,6 +7,7 @@ import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,11 +116,46 @@ public final class Interpolation {
                 variables.forEach((name, found) -> {
                     if (found == Template.Found.MISSING) {
                         missing(name, scalar.at());
+                        requireSet(name, scalar, path);
                     }
                 });
                 yield new Value.Scalar(scalar.at(), text, scalar.written());
             }
         };
+    }
+
+    /** With an empty string, these would still be valid, but mean another directory, volume, image or port. */
+    private void requireSet(String name, Value.Scalar scalar, List<String> path) {
+        String place = path.size() < 3 ? "" : path.getFirst() + " " + String.join(".", path.subList(2, path.size()));
+        String what = switch (place) {
+            case "services image" -> "the image";
+            case "services ports.[]",
+                    "services ports.[].published",
+                    "services ports.[].target",
+                    "services ports.[].host_ip" -> "the port";
+            case "services volumes.[]" -> isInSource(name, scalar.text()) ? "the mount's source" : "";
+            case "services volumes.[].source",
+                    "services volumes.[].volume.subpath",
+                    "volumes name",
+                    "volumes external.name",
+                    "volumes driver_opts.device" -> "the mount's source";
+            default -> "";
+        };
+        if (!what.isEmpty()) {
+            problems.addIfUsed(new Problem(
+                    scalar.at(),
+                    what + " needs a variable",
+                    "set it, or write ${" + name + ":-} if it may be empty",
+                    Optional.of(new Problem.MissingVariable(name))));
+        }
+    }
+
+    /** Whether the variable comes before the first colon of {@code SOURCE:TARGET:OPTIONS}. */
+    private boolean isInSource(String name, String template) {
+        var marked = new HashMap<>(environment);
+        marked.put(name, "\0");
+        return Template.substitute(template, marked, dialect) instanceof Template.Outcome.Text(String text, var _)
+                && text.split(":", 2)[0].contains("\0");
     }
 
     private void missing(String name, Position at) {
