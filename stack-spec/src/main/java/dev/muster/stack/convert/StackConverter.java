@@ -7,6 +7,7 @@ import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.load.LoadContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +38,7 @@ public final class StackConverter {
             int before = context.problems().all().size();
             ServiceSpec service = services.convert(name, (Value.Mapping) field.value());
             result.addServices(service);
+            result.addAllRelativeBinds(relativeBinds((Value.Mapping) field.value()));
             if (Builds.isOnlyBuilt((Value.Mapping) field.value())) {
                 result.addBuildOnly(namespace.scope(name));
             }
@@ -56,6 +58,16 @@ public final class StackConverter {
             }
         });
         return result.build();
+    }
+
+    private static List<String> relativeBinds(Value.Mapping service) {
+        return service.items("volumes").stream()
+                .map(Value.Mapping.class::cast)
+                .filter(mount -> mount.text("type").equals("bind"))
+                .flatMap(mount -> mount.scalar("source").stream())
+                .filter(source -> !source.written().startsWith("/"))
+                .map(Value.Scalar::text)
+                .toList();
     }
 
     /** Managers get the labels of a volume only with its mounts, and none of an external one. */

@@ -24,14 +24,14 @@ record VolumeLoader(LoadContext context) {
         return value instanceof Value.Mapping mount ? Stream.of(longForm(mount)) : shortForm((Value.Scalar) value);
     }
 
-    /** The absolute path on the node. A path with a drive letter of Windows is refused. */
-    private String source(String path, Position at) {
+    /** The absolute path on the node, which keeps its written form. A path with a drive letter of Windows is refused. */
+    private Value.Scalar source(String path, Position at) {
         if (path.matches(DRIVE)) {
             context.problems()
                     .add(at, "\"" + path + "\" is a Windows path", "nodes run Linux: use a path such as /srv/data");
-            return path;
+            return Value.Scalar.of(at, path);
         }
-        return context.absolute(path);
+        return new Value.Scalar(at, context.absolute(path), path);
     }
 
     private Value longForm(Value.Mapping written) {
@@ -44,8 +44,7 @@ record VolumeLoader(LoadContext context) {
             context.problems().add(mount.at(), message);
             return mount;
         }
-        return mount.change(
-                "source", path -> Value.Scalar.of(path.at(), source(((Value.Scalar) path).text(), path.at())));
+        return mount.change("source", path -> source(((Value.Scalar) path).text(), path.at()));
     }
 
     private Value size(Value written) {
@@ -75,7 +74,7 @@ record VolumeLoader(LoadContext context) {
         String source = parts.get(0);
         boolean bind = isPath(source);
         Value.Mapping mount = text(Value.Mapping.empty(scalar.at()), "type", bind ? "bind" : "volume");
-        mount = text(mount, "source", bind ? source(source, scalar.at()) : source);
+        mount = bind ? mount.with("source", source(source, scalar.at())) : text(mount, "source", source);
         mount = text(mount, "target", parts.get(1));
         if (parts.size() == 3) {
             for (String option : parts.get(2).split(",", -1)) {

@@ -204,11 +204,14 @@ public final class StackCommands {
             response = invocation.call(
                     ControlCalls.removeStack(), request.clearAskFirst().build());
         }
-        if (response.getActionsCount() == 0) {
+        if (response.getActionsCount() == 0 && response.getKept().isEmpty()) {
             invocation.warn("Nothing found in stack: " + stack);
         }
         for (StackAction action : response.getActionsList()) {
             StackDeploy.print(invocation, action);
+        }
+        if (!response.getKept().isEmpty()) {
+            invocation.warn(response.getKept());
         }
         ConsequenceLines.warn(
                 invocation, ConsequenceLists.without(Consequence.Type.SERVICE_REMOVED, response.getConsequencesList()));

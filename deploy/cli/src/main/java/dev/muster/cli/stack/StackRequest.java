@@ -21,6 +21,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.host.SizeText;
 import dev.muster.stack.HiddenValues;
@@ -64,8 +65,9 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
         StackFiles.Reading reading = files.read(stack, StackKey.decryption(invocation, stack));
         StackResult.Parsed parsed = parsed(reading.result());
         parsed.warnings().forEach(invocation::warn);
-        checkManager(invocation);
+        String node = managerId(invocation);
         ApplyStackRequest.Builder request = ApplyStackRequest.newBuilder()
+                .setClientNode(invocation.daemon().address() instanceof DaemonAddress.Local ? node : "")
                 .setStack(parsed.specs())
                 .setPrune(invocation.is("prune"))
                 .setResolveImage(resolve)
@@ -187,13 +189,14 @@ record StackRequest(ApplyStackRequest request, Places places, Builds builds, Hid
     }
 
     /** A node of a cluster that cannot deploy gives its own reason: it is a worker, is locked, or is starting. */
-    private static void checkManager(Invocation invocation) {
+    private static String managerId(Invocation invocation) {
         var self = Queries.self(invocation.daemon());
         if (!self.getControlAvailable() && self.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure(
                     "this node is not a swarm manager. Use \"muster swarm init\" or \"muster swarm join\" to"
                             + " connect this node to swarm and try again");
         }
+        return self.getNodeId();
     }
 
     private static Map<String, String> auths(Invocation invocation, StackSpec specs) {

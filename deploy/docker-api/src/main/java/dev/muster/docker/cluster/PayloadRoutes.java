@@ -60,7 +60,10 @@ final class PayloadRoutes {
                 "/secrets/{id}",
                 204,
                 ControlCalls.removeSecret(),
-                request -> RemoveSecretRequest.newBuilder().setId(request.id()).build());
+                request -> RemoveSecretRequest.newBuilder()
+                        .setId(request.id())
+                        .setFromDocker(true)
+                        .build());
     }
 
     private static void configs(ManagerRoutes routes) {

@@ -102,13 +102,15 @@ record StackActions(Calls calls) {
         if (unseen) {
             throw Form.changed();
         }
-        int removed = calls.call(
-                        ControlCalls.removeStack(),
-                        RemoveStackRequest.newBuilder()
-                                .setNamespace(stack)
-                                .setShowsConsequences(form.has("services"))
-                                .build())
-                .getActionsCount();
-        return new Done(stack + " is removed: " + Words.count(removed, "object.", "objects.")).thenGoTo("/stacks");
+        var removed = calls.call(
+                ControlCalls.removeStack(),
+                RemoveStackRequest.newBuilder()
+                        .setNamespace(stack)
+                        .setShowsConsequences(form.has("services"))
+                        .build());
+        return new Done((stack + " is removed: " + Words.count(removed.getActionsCount(), "object. ", "objects. ")
+                                + removed.getKept())
+                        .strip())
+                .thenGoTo("/stacks");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.Names;
+import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.http.HttpCaller;
@@ -154,14 +155,44 @@ class RecipeActionsTest extends PagesScenario {
         assertThat(page("stacks/shop")).contains(warning);
     }
 
+    private String removeShop() {
+        var answer = control.stacks()
+                .remove(RemoveStackRequest.newBuilder().setNamespace("shop").build());
+        cluster.run(Duration.ofMinutes(2));
+        return answer.getKept();
+    }
+
+    @Test
+    void aRemovalKeepsTheFileAndThePasswordWhileTheVolumeExists() throws IOException {
+        deploy("app", "shop");
+        cluster.run(Duration.ofSeconds(30));
+        String password = password("shop_db_password");
+        var byId = RemoveSecretRequest.newBuilder()
+                .setId(cluster.state()
+                        .secretNamed("shop_db_password")
+                        .orElseThrow()
+                        .getId())
+                .setFromDocker(true);
+
+        assertThat(removeShop()).contains("are kept while its volume shop_db exists");
+        assertThat(removeShop()).isNotEmpty();
+        assertThatThrownBy(() -> control.secrets().remove(byId.build())).hasMessageContaining("by its name");
+
+        assertThat(cluster.state().services()).isEmpty();
+        assertThat(cluster.state().stacks()).containsKey("shop");
+        assertThat(password("shop_db_password")).isEqualTo(password);
+        assertThat(page("stacks/shop")).contains("postgres");
+    }
+
     @Test
     void theVolumeOfARemovedStackDoesNotMeetANewPassword() throws IOException {
         var planned = planned("app", "shop");
         post("deploy-recipe", planned);
         cluster.run(Duration.ofSeconds(30));
-        control.stacks()
-                .remove(RemoveStackRequest.newBuilder().setNamespace("shop").build());
-        cluster.run(Duration.ofMinutes(2));
+        cluster.replace(cluster.state().stacks().get("shop").toBuilder()
+                .setFromEditor(false)
+                .build());
+        removeShop();
 
         assertThat(post("plan-recipe", form("app", "shop")))
                 .contains("would not accept a new password", "href=\"/volumes/shop_db\"")

@@ -12,11 +12,15 @@ import dev.muster.api.RemoveSecretResponse;
 import dev.muster.api.Secret;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateSecretResponse;
+import dev.muster.manager.consequence.OriginalFiles;
 import dev.muster.manager.control.request.ChangeReport;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
+import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -73,7 +77,21 @@ public final class Secrets {
     }
 
     public RemoveSecretResponse remove(RemoveSecretRequest request) {
+        if (request.getFromDocker()) {
+            requireNotKept(transactions.read(), request.getId());
+        }
         calls.remove(request.getId());
         return RemoveSecretResponse.getDefaultInstance();
+    }
+
+    /** Finds no secret by its name, because whoever gives the name means this secret. */
+    private static void requireNotKept(ClusterState state, String id) {
+        var secret =
+                state.secret(id).orElse(Secret.getDefaultInstance()).getSpec().getAnnotations();
+        OriginalFiles.keptByRemoval(state, secret.getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, ""))
+                .ifPresent(why -> {
+                    throw ControlFailure.precondition(
+                            why + " Or remove the secret " + secret.getName() + " by its name.");
+                });
     }
 }

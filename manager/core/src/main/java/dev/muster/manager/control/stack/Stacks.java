@@ -108,6 +108,7 @@ public final class Stacks {
                     var spec = labelled.getStack().toBuilder()
                             .clearSecrets()
                             .clearConfigs()
+                            .clearRelativeBinds()
                             .clearServices()
                             .addAllServices(decided.services());
                     new DeployHistory(state, changes, spec.getNamespace())
@@ -139,6 +140,7 @@ public final class Stacks {
         services.forEach(spec -> advice.addAll(ConstraintCheck.unsupported(state, spec)));
         services.forEach(spec -> advice.addAll(ConstraintCheck.unmetInStack(state, spec, request.getDryRun())));
         advice.addAll(labelWarnings(request.getStack()));
+        advice.addAll(RelativeBinds.warnings(state, request));
         advice.addAll(EncryptedContents.warnings(request.getStack()));
         services.forEach(spec -> advice.addAll(ServiceAdvice.of(state, spec, services)));
         services.stream()
@@ -209,8 +211,14 @@ public final class Stacks {
         var report = new ChangeReport(request.getShowsConsequences());
         var actions = transactions.reportingTo(report).commit("RemoveStack", (state, changes) -> {
             var removed = new ArrayList<StackAction>();
-            StackRecords.forget(state, changes, request.getNamespace());
-            StackCheck.within("nothing removed", () -> removed.addAll(remove(state, changes, request.getNamespace())));
+            var kept = OriginalFiles.keptByRemoval(state, request.getNamespace());
+            response.setKept(kept.orElse(""));
+            if (kept.isEmpty()) {
+                StackRecords.forget(state, changes, request.getNamespace());
+            }
+            StackCheck.within(
+                    "nothing removed",
+                    () -> removed.addAll(remove(state, changes, request.getNamespace(), kept.isPresent())));
             FollowedStacks.named(state, request.getNamespace()).ifPresent(followed -> {
                 changes.delete(followed);
                 removed.add(removed(Kind.KIND_FOLLOWED_STACK, followed.getId(), followed.getId()));
@@ -222,7 +230,8 @@ public final class Stacks {
                 .build();
     }
 
-    private static List<StackAction> remove(ClusterState state, ChangeSetBuilder changes, String namespace) {
+    private static List<StackAction> remove(
+            ClusterState state, ChangeSetBuilder changes, String namespace, boolean keepsPayloads) {
         var actions = new ArrayList<StackAction>();
         var leaving = new HashSet<String>();
         for (var service : state.services().values()) {
@@ -236,7 +245,7 @@ public final class Stacks {
         for (var objects : List.of(state.objects(Kind.KIND_SECRET), state.objects(Kind.KIND_CONFIG))) {
             for (var object : objects.values()) {
                 var payload = new Payload(object);
-                if (StackCheck.in(namespace, payload.annotations())) {
+                if (!keepsPayloads && StackCheck.in(namespace, payload.annotations())) {
                     PayloadUse.requireNone(state, payload, leaving);
                     changes.delete(object);
                     var name = payload.annotations().getName();
