@@ -175,7 +175,14 @@ class RecipesIT {
             awaitWritesWithTwoMembers();
             inParallel(etcds, this::replaceEtcdMember);
             type(1, "muster node update --availability active node-" + Client.HOST);
-            type(1, "muster node demote node-3 && muster node rm --force node-3");
+            var removal = type(1, "muster node demote node-3 && muster node rm --force node-3 2>&1");
+            type(
+                    1,
+                    removal.lines()
+                            .filter(line -> line.contains("muster volume forget"))
+                            .map(line -> line.substring(line.indexOf("muster volume forget")))
+                            .findFirst()
+                            .orElseThrow());
         });
     }
 

@@ -51,8 +51,8 @@ final class DrainedVolumes {
         }
     }
 
-    /** To be asked before the drain, which sends these tasks elsewhere. */
-    static List<String> startingEmpty(Invocation invocation, String name) {
+    /** Says which tasks wait for volumes that cannot move. */
+    static List<String> unmovable(Invocation invocation, String name) {
         return warnings(invocation, name).getDrainList();
     }
 

@@ -59,13 +59,13 @@ final class NodeUpdate {
                     invocation,
                     changed(invocation, NodeNames.get(invocation, name)).getId());
         }
-        List<String> startingEmpty = drains ? DrainedVolumes.startingEmpty(invocation, name) : List.of();
+        List<String> unmovable = drains ? DrainedVolumes.unmovable(invocation, name) : List.of();
         var node = ReadModifyWrite.make(() -> invocation.call(
                         ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
                 .getNode();
         invocation.print(name);
 
-        startingEmpty.forEach(text -> invocation.warn(ShownText.line(text)));
+        unmovable.forEach(text -> invocation.warn(ShownText.line(text)));
         var wait = new NodeWait(invocation, node, name);
         if (timeout.isPresent()) {
             wait.await(timeout.get());

@@ -169,7 +169,7 @@ final class PlacementPass {
             spread(
                     one,
                     List.of(homes),
-                    Stream.concat(filters.stream(), homes.restriction().stream())
+                    Stream.concat(filters.stream(), homes.restrictions().stream())
                             .toList());
         }
         if (!free.isEmpty()) {

@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where the named volumes of a task have content. A volume is on one node: on any other the task would begin with an
@@ -92,6 +93,8 @@ final class VolumeHomes {
     /** Why the task has to wait, whatever the nodes are like. */
     Optional<Explained> obstacle() {
         return recorded.obstacle()
+                .or(() -> numbered.flatMap(NumberedHome::obstacle)
+                        .filter(_ -> nodesOfExclusive().isEmpty()))
                 .or(() -> place.flatMap(one -> DataPlaces.obstacle(state, one, group.revision())))
                 .or(() -> Fences.obstacle(state, task));
     }
@@ -100,7 +103,7 @@ final class VolumeHomes {
     boolean needsOwnFilters() {
         return place.isPresent()
                 || ExistingVolumes.dependOnSlot(group)
-                || restriction().isPresent();
+                || !restrictions().isEmpty();
     }
 
     /** The nodes that have the task's volumes; the task waits for one of them. Empty if it can start anywhere. */
@@ -110,10 +113,20 @@ final class VolumeHomes {
     }
 
     /** For a task without {@link #nodes}: keeps it away from the data of other slots, and from what is left of deleted data. */
-    Optional<NodeFilter> restriction() {
-        if (numbered.isPresent() || exclusive.isEmpty()) {
-            return numbered.map(NumberedHome::awayFromOthers);
-        }
+    List<NodeFilter> restrictions() {
+        return Stream.of(numbered.flatMap(NumberedHome::awayFromOthers), awayFromLeftOvers(), forNewSlot())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<NodeFilter> forNewSlot() {
+        return all.stream().anyMatch(name -> VolumeRecords.anyNamed(state, name))
+                        && SlotVolumes.owner(state, task).isNumbered()
+                ? Optional.of(NumberedHome.forNewSlots(state, task))
+                : Optional.empty();
+    }
+
+    private Optional<NodeFilter> awayFromLeftOvers() {
         if (exclusive.stream()
                 .flatMap(name -> state.nodesWithVolume(name).stream())
                 .noneMatch(this::hasLeftOver)) {
@@ -141,7 +154,6 @@ final class VolumeHomes {
                     "a read-only disk on 1 node",
                     "read-only disks on %d nodes",
                     (_, _) -> ""));
-            NumberedHome.forNewSlots(state, group).ifPresent(all::add);
         }
         if (!SlotVolumes.owned(state, group.tasks().getFirst()).isEmpty()) {
             all.add(new NodeFilter(
@@ -178,10 +190,10 @@ final class VolumeHomes {
         }
         var last = last().flatMap(former -> state.node(former.getNodeId()));
         if (last.isPresent()) {
-            // Data on other nodes is older. If this node has none, it was removed.
-            return last.filter(this::hasSome).stream().toList();
+            // Data on other nodes is older. If this node has none, it was removed or given up.
+            return last.filter(this::binds).stream().toList();
         }
-        var prepared = prepared().filter(this::hasSome);
+        var prepared = prepared().filter(this::binds);
         if (prepared.isPresent()) {
             return List.of(prepared.get());
         }
@@ -189,8 +201,10 @@ final class VolumeHomes {
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
         var owner = SlotVolumes.owner(state, task);
         counts.keySet()
-                .removeIf(id ->
-                        hasLeftOver(id) || volumes.stream().anyMatch(name -> owner.meetsReplica(state, name, id)));
+                .removeIf(id -> hasLeftOver(id)
+                        || volumes.stream()
+                                .anyMatch(name -> owner.meetsReplica(state, name, id)
+                                        || VolumeRecords.isForgotten(state, name, id)));
         int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
         return counts.entrySet().stream()
                 .filter(entry -> entry.getValue() == maximum)
@@ -202,12 +216,18 @@ final class VolumeHomes {
 
     /**
      * The node of the slot's last task, although its own volumes are empty there: a program may write only when it stops.
-     * After a failure, another node may be better.
+     * After a failure, another node may be better. Without a last task, a node with data that was given up.
      */
     Optional<Node> mayGetData() {
-        return exclusive.isEmpty()
-                ? Optional.empty()
-                : last().filter(former -> !TaskStates.failed(former)).flatMap(former -> state.node(former.getNodeId()));
+        if (exclusive.isEmpty()) {
+            return Optional.empty();
+        }
+        var last = last();
+        return last.isPresent()
+                ? last.filter(former -> !TaskStates.failed(former)).flatMap(former -> state.node(former.getNodeId()))
+                : state.nodesWithVolume(exclusive.getFirst()).stream()
+                        .findFirst()
+                        .flatMap(state::node);
     }
 
     /** For a service with several tasks: the node on which the task's slot left data that the task can reuse. */
@@ -227,6 +247,11 @@ final class VolumeHomes {
                         && other.getStatus().getState() == TaskState.TASK_COMPLETE)
                 .max(Comparator.comparing(TaskTimes::created))
                 .flatMap(hook -> state.node(hook.getNodeId()));
+    }
+
+    private boolean binds(Node node) {
+        return volumes.stream()
+                .anyMatch(volume -> has(node, volume) && !VolumeRecords.isForgotten(state, volume, node.getId()));
     }
 
     private boolean hasSome(Node node) {
@@ -263,12 +288,10 @@ final class VolumeHomes {
         if (volumes.isEmpty() || !node.hasVolumeList()) {
             return task;
         }
-        var last = last();
-        boolean removed = last.isPresent() && state.node(last.get().getNodeId()).isEmpty();
+        boolean ranBefore = last().isPresent();
         var note = all.stream()
                 .filter(volume -> !recorded.has(volume, node.getId()))
-                .flatMap(volume ->
-                        note(volume, node, last.isPresent(), removed).or(() -> apart(volume, node, sharers)).stream())
+                .flatMap(volume -> note(volume, node, ranBefore).or(() -> apart(volume, node, sharers)).stream())
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining("; "));
         return note.isEmpty() ? task : task.toBuilder().setPlacementNote(note).build();
@@ -288,26 +311,20 @@ final class VolumeHomes {
                 .findFirst();
     }
 
-    private Optional<String> note(String volume, Node node, boolean ranBefore, boolean removed) {
+    private Optional<String> note(String volume, Node node, boolean ranBefore) {
         var otherHosts = state.nodesWithVolume(volume).stream()
                 .filter(id -> !id.equals(node.getId()))
                 .limit(MAX_NAMED)
                 .flatMap(id -> state.node(id).stream())
                 .map(FilterDetails::name)
                 .collect(Collectors.joining(", "));
+        if (otherHosts.isEmpty()) {
+            return Optional.empty();
+        }
         if (!has(node, volume)) {
-            if (!otherHosts.isEmpty()) {
-                return Optional.of("empty volume " + volume + ": there is data on " + otherHosts);
-            }
-            return removed
-                    ? Optional.of("empty volume " + volume + ": the node that it was on is removed")
-                    : Optional.empty();
+            return Optional.of("empty volume " + volume + ": there is data on " + otherHosts);
         }
-        boolean single = exclusive.contains(volume);
-        if (single && removed) {
-            return Optional.of("old volume " + volume + ": the node that had it last is removed");
-        }
-        return single && !ranBefore && !otherHosts.isEmpty()
+        return exclusive.contains(volume) && !ranBefore
                 ? Optional.of("volume " + volume + " has data on " + otherHosts + " too")
                 : Optional.empty();
     }
@@ -322,10 +339,12 @@ final class VolumeHomes {
         var reasons = obstacle.isPresent()
                 ? Explanation.summary(filters, homes, former) + ": "
                 : Explanation.of(filters, homes, former).text() + "; ";
-        var here = volumes.stream()
-                .filter(volume -> has(home, volume))
-                .limit(MAX_NAMED)
-                .toList();
+        boolean movable = exclusive.stream().anyMatch(volume -> has(home, volume));
+        var here = (movable ? exclusive : all)
+                .stream()
+                        .filter(volume -> has(home, volume) && !VolumeRecords.isForgotten(state, volume, home.getId()))
+                        .limit(MAX_NAMED)
+                        .toList();
         if (!here.isEmpty() && NodeEligibility.unreachable(Optional.of(home))) {
             return VolumeAdvice.ofLost(state, here, home.getId()).reason();
         }
@@ -335,11 +354,10 @@ final class VolumeHomes {
                 + (here.size() == 1 ? " is on " : " are on ")
                 + FilterDetails.name(home)
                 + obstacle.map(which -> ", " + which).orElse("");
-        if (obstacle.isPresent()
-                && home.getStatus().getState() == NodeState.NODE_READY
-                && !here.isEmpty()
-                && !exclusive.isEmpty()) {
-            text += "; to move the data too: muster volume move " + here.getFirst();
+        if (obstacle.isPresent() && home.getStatus().getState() == NodeState.NODE_READY && !here.isEmpty()) {
+            text += (movable ? "; to move the data too: muster volume move " + here.getFirst() : "")
+                    + "; to start without the data: "
+                    + VolumeAdvice.forgetCommand(state, here.getFirst(), home.getId());
         }
         var advice = HomeVolumes.startEmptyAdvice(state, here);
         if (advice.isPresent() && !ReplicaIdentity.has(group.revision().getTask())) {

@@ -4,8 +4,8 @@ import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
 import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.volume.DivergedCopies;
-import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What becomes of the tasks whose data is on a node, if that node is drained or removed. Pure. */
 public final class LeavingNode {
@@ -23,17 +23,10 @@ public final class LeavingNode {
 
     /** Worst first. */
     private enum Outcome {
-        EMPTY("Without %s, tasks start with empty volumes instead of %s."),
-        NUMBERED(
-                "Numbered replicas on %s leave their data in %s behind. Each starts empty on a node without that volume, or waits if there is none."),
-        WAITS("Without %s, tasks wait for the volumes %s until you choose other data for them."),
-        LEFT("%s has data in the volumes %s. It stays on that disk, and no task waits for it.");
-
-        private final String text;
-
-        Outcome(String text) {
-            this.text = text;
-        }
+        /** Its replicas wait, and the volume cannot move. */
+        NUMBERED,
+        WAITS,
+        LEFT
     }
 
     private LeavingNode() {}
@@ -54,16 +47,28 @@ public final class LeavingNode {
         }
         var warnings = LeavingWarnings.newBuilder();
         outcomes.forEach((outcome, volumes) -> {
-            int shown = Math.min(volumes.size(), MAX_NAMES);
-            var list = String.join(", ", volumes.subList(0, shown))
-                    + (shown < volumes.size() ? " and " + (volumes.size() - shown) + " more" : "");
-            var text = String.format(Locale.ROOT, outcome.text, NodeName.of(state, id), list);
+            var text = text(state, id, outcome, volumes);
             warnings.addRemoval(text);
             if (outcome == Outcome.NUMBERED) {
                 warnings.addDrain(text);
             }
         });
         return warnings.build();
+    }
+
+    private static String text(ClusterState state, String nodeId, Outcome outcome, List<String> volumes) {
+        var host = NodeName.of(state, nodeId);
+        var shown = volumes.subList(0, Math.min(volumes.size(), MAX_NAMES));
+        var list = String.join(", ", shown)
+                + (shown.size() < volumes.size() ? " and " + (volumes.size() - shown.size()) + " more" : "");
+        if (outcome == Outcome.LEFT) {
+            return host + " has data in the volumes " + list + ". It stays on that disk, and no task waits for it.";
+        }
+        return "Without " + host + (outcome == Outcome.NUMBERED ? ", numbered replicas" : ", tasks")
+                + " wait for their data in " + list + ". To start them without it: muster volume forget "
+                + shown.stream()
+                        .map(name -> VolumeRecords.idOn(state, name, nodeId))
+                        .collect(Collectors.joining(" "));
     }
 
     /** Whether the node has only an earlier state of data that has another home, as after its host has joined again. */
@@ -78,25 +83,20 @@ public final class LeavingNode {
     }
 
     private static Outcome outcome(ClusterState state, String nodeId, String name, VolumeGroup.Use use) {
-        boolean here = use.nodeId().isEmpty() || use.nodeId().equals(nodeId);
+        var volume = VolumeRecords.on(state, name, nodeId)
+                .filter(VolumeRecords::hasHome)
+                .orElse(null);
+        if (volume == null
+                || VolumeRecords.isForgotten(volume)
+                || (volume.getImplicit() && VolumeAdvice.rejoined(state, volume).isPresent())) {
+            return Outcome.LEFT;
+        }
         if (!use.single().contains(name)) {
-            boolean owned = use.slot() != 0
-                    && use.tasks().stream()
-                            .anyMatch(task -> SlotVolumes.owned(state, task).contains(name));
-            return here && owned ? Outcome.NUMBERED : Outcome.LEFT;
+            var owner = new VolumeOwner(use.serviceName(), Long.toString(use.slot()));
+            return volume.getOwnersList().contains(owner.text()) ? Outcome.NUMBERED : Outcome.LEFT;
         }
-        boolean onlyHere = state.nodesWithVolume(name).stream().allMatch(nodeId::equals);
-        var volume = VolumeRecords.on(state, name, nodeId).filter(VolumeRecords::hasHome);
-        if (volume.isEmpty()) {
-            return here && onlyHere ? Outcome.EMPTY : Outcome.LEFT;
-        }
-        if (!here && !VolumeRecords.isSingle(volume.get())) {
-            return Outcome.LEFT;
-        }
-        if (volume.get().getImplicit()
-                && VolumeAdvice.rejoined(state, volume.get()).isPresent()) {
-            return Outcome.LEFT;
-        }
-        return VolumeRecords.endsWithHome(state, volume.get()) ? Outcome.EMPTY : Outcome.WAITS;
+        return use.nodeId().isEmpty() || use.nodeId().equals(nodeId) || VolumeRecords.isSingle(volume)
+                ? Outcome.WAITS
+                : Outcome.LEFT;
     }
 }

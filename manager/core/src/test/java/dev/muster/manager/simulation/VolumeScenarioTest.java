@@ -144,7 +144,7 @@ class VolumeScenarioTest {
                 .containsExactly(
                         "no suitable node (scheduling constraints not satisfied on 1 node): volume dbdata is on node1,"
                                 + " which does not meet node.labels.type==database; to move the data too: muster"
-                                + " volume move dbdata"
+                                + " volume move dbdata; to start without the data: muster volume forget dbdata"
                                 + REMEDY);
     }
 
@@ -158,7 +158,7 @@ class VolumeScenarioTest {
     }
 
     @Test
-    void onceTheNodeIsRemovedTheServiceBeginsAnewAndSaysSo() {
+    void aDatabaseStillWaitsAfterItsNodeIsRemoved() {
         cluster.nodes(2);
         cluster.create(database(1));
         cluster.run(LONG);
@@ -171,8 +171,7 @@ class VolumeScenarioTest {
         assertThat(cluster.tasks("db")).noneMatch(TaskStates::runs);
         cluster.removeNode(home);
         cluster.run(LONG);
-        assertThat(running()).containsExactly(other);
-        assertThat(notes()).containsExactly("empty volume dbdata: the node that it was on is removed");
+        assertThat(reasons()).singleElement().asString().endsWith("muster volume forget dbdata");
     }
 
     @Test

@@ -15,10 +15,12 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.VolumeLabels;
+import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.query.Counts;
@@ -168,7 +170,12 @@ final class DataSimulation {
             }
             case TARGET -> disks.targetAway = random.nextInt(3) == 0;
             case NEW_LEADER -> simulation.changeLeader();
-            case CRASH -> shop.database().ifPresent(simulation::crash);
+            case CRASH -> {
+                shop.database().ifPresent(simulation::crash);
+                cluster.state().tasksByNode(node).values().stream()
+                        .filter(task -> task.getServiceName().equals(SimulatedDisks.MEMBERS) && TaskStates.up(task))
+                        .forEach(simulation::crash);
+            }
             case SNAPSHOT -> hosts.snapshot();
         }
     }
@@ -202,7 +209,11 @@ final class DataSimulation {
             case READ_ONLY_DISK -> hosts.readOnly(host);
             case CLONE, EQUAL_NAME -> hosts.copy(host, fault == Fault.EQUAL_NAME);
             case REJOIN -> hosts.rejoin(host);
-            case LOST_HOST -> hosts.lose(host);
+            case LOST_HOST -> {
+                hosts.lose(host);
+                VolumeRecords.on(cluster.state(), SimulatedDisks.MEMBERS, host.node)
+                        .ifPresent(disks::forgetMember);
+            }
             case LATE_REPORTS -> host.silentUntil = simulation.now().plusSeconds(random.nextInt(90));
             case CUT_REPORTS -> host.cut = !host.cut;
             case DELETION -> {

@@ -236,7 +236,7 @@ class DiskFaultsTest extends DiskScenario {
     void thereIsAWayOutIfTheStandbyNodeIsLostToo() {
         lose(deploy(database("10s")));
         lose(standby());
-        assertRunsAfterAdvice(3);
+        assertRunsAfterAdvice(2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.muster.api.Volume;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeavingNodeTest {
@@ -27,7 +28,9 @@ class LeavingNodeTest {
                 .setId(replicas == 1 ? name : name + "@node1")
                 .setName(name)
                 .setHome("node1")
+                .addAllOwners(replicas == 1 ? List.of(name + ".") : List.of())
                 .setImplicit(implicit)
+                .addAllOwners(hostname.isEmpty() ? List.of() : List.of(name + ".1"))
                 .build());
     }
 
@@ -42,10 +45,9 @@ class LeavingNodeTest {
                 cluster.state(), cluster.state().node("node1").orElseThrow());
         assertThat(String.join(" ", warnings.getRemovalList()))
                 .containsSubsequence(
-                        "empty volumes instead of plain.",
-                        "data in redis behind",
-                        "wait for the volumes saved until",
+                        "data in redis. To start them without it: muster volume forget redis@node1",
+                        "data in plain, saved. To start them without it: muster volume forget plain saved",
                         "volumes shared. It stays");
-        assertThat(warnings.getDrainList()).containsExactly(warnings.getRemoval(1));
+        assertThat(warnings.getDrainList()).containsExactly(warnings.getRemoval(0));
     }
 }

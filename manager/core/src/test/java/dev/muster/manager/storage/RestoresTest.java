@@ -214,7 +214,7 @@ class RestoresTest extends DiskScenario {
         cluster.calls.forget(ForgetVolumeRequest.newBuilder().setName(LOGS).build());
         pass(10);
 
-        assertThat(cluster.state().volumes()).containsOnlyKeys(VOLUME);
+        assertThat(cluster.state().volumeIndex().owned(LOGS, "db.")).isEmpty();
     }
 
     @Test

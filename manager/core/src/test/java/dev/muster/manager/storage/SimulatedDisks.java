@@ -2,6 +2,7 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
@@ -13,6 +14,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.DataCheck;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.storage.SimulatedDisk.Copy;
@@ -49,6 +51,7 @@ final class SimulatedDisks {
     static final String MEMBERS = "members";
 
     static final String OWN_SLOT = "no slot runs on the data of another";
+    static final String NEVER_EMPTY = "no numbered replica starts without its recorded data";
     static final String ONE_WRITER = "rule 1: a task holds its volume until it has ended";
     static final String NEWEST_COPY = "rule 2: the newest copy is never destroyed or passed over in silence";
     static final String REPLACEMENT =
@@ -74,6 +77,7 @@ final class SimulatedDisks {
 
     private final Set<String> pulled = new HashSet<>();
     private final Set<String> judged = new HashSet<>();
+    private final Set<Long> recordedMembers = new HashSet<>();
 
     /** Without those that are lost. */
     final List<SimulatedHost> hosts = new ArrayList<>();
@@ -245,6 +249,12 @@ final class SimulatedDisks {
         return all;
     }
 
+    void forgetMember(Volume volume) {
+        cluster.calls.forget(
+                ForgetVolumeRequest.newBuilder().setName(volume.getId()).build());
+        recordedMembers.clear();
+    }
+
     void revived(Copy copy) {
         revived.or(without(copy.writes(), promised(VOLUME)));
     }
@@ -264,6 +274,10 @@ final class SimulatedDisks {
         }
         record().getBackupsList().forEach(backup -> unlisted.remove(Timestamps.instant(backup.getAt())));
         var state = cluster.state();
+        VolumeRecords.named(state, MEMBERS)
+                .flatMap(VolumeOwner::of)
+                .filter(owner -> owner.service().equals(MEMBERS))
+                .forEach(owner -> recordedMembers.add(Long.valueOf(owner.slot())));
         for (var operation : state.operations().values()) {
             if (judged.add(operation.getId() + operation.getStep())) {
                 judge(operation);
@@ -308,7 +322,11 @@ final class SimulatedDisks {
         var lacking = without(promised(volume), copy.writes());
         host.used.add(volume);
         if (volume.equals(MEMBERS)) {
-            // Such a slot may start empty on another node.
+            assertThat(copy.writes().isEmpty()
+                            && recordedMembers.contains(slot)
+                            && restored.nodes().isEmpty())
+                    .as("%s: slot %d on %s", NEVER_EMPTY, slot, host.node)
+                    .isFalse();
             assertThat(
                             copy.writes().isEmpty()
                                     ? slot

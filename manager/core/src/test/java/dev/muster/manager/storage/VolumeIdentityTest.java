@@ -12,7 +12,6 @@ import dev.muster.api.BackupVolumeRequest;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.HealthProblem;
-import dev.muster.api.ListStorageRequest;
 import dev.muster.api.PromoteVolumeRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StorageOperation;
@@ -26,7 +25,6 @@ import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -260,8 +258,7 @@ class VolumeIdentityTest {
     void aNumberedReplicaStartsEmptyOnlyWhereNoOtherHasDataAndFindsThatAgain() {
         deploy(numbered(2));
 
-        simulation.availability("node1", Availability.AVAILABILITY_DRAIN);
-        pass();
+        drainAndForget("node1");
         assertThat(running("db")).containsExactly("node3", "node2");
         assertThat(cluster.state().tasksByNode("node1").values())
                 .flatMap(task -> SlotVolumes.left(cluster.state(), task))
@@ -270,8 +267,7 @@ class VolumeIdentityTest {
                 .anyMatch(task -> task.getPlacementNote().startsWith("empty volume members"));
 
         simulation.availability("node1", Availability.AVAILABILITY_ACTIVE);
-        simulation.availability("node2", Availability.AVAILABILITY_DRAIN);
-        pass();
+        drainAndForget("node2");
         assertThat(cluster.task("db").getStatus().getErr())
                 .contains("other data in volume members on 2 nodes", "make node2 available again");
 
@@ -282,10 +278,9 @@ class VolumeIdentityTest {
     }
 
     @Test
-    void dataThatAReplicaHasLeftIsReportedAndGoesToNoOther() {
+    void dataThatAReplicaHasGivenUpGoesToNoOther() {
         deploy(numbered(2));
-        simulation.availability("node1", Availability.AVAILABILITY_DRAIN);
-        pass();
+        drainAndForget("node1");
         simulation.availability("node1", Availability.AVAILABILITY_ACTIVE);
         simulation.scale("db", 1);
         pass();
@@ -296,36 +291,18 @@ class VolumeIdentityTest {
         });
         pass();
         assertThat(running("db")).containsExactly("node3", "node2");
-        assertThat(problems().getFirst()).isEqualTo("WARNING was left behind on node1");
-
-        simulation.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(60));
-        var adoption = cluster.calls.adopt(AdoptVolumeRequest.newBuilder()
-                .setName(MEMBERS)
-                .setNode("node1")
-                .build());
-        assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.STARTING);
-        assertThat(finish(adoption)).isEqualTo(StorageOperation.Step.DONE);
-        assertThat(running("db")).containsExactly("node1", "node2");
-        assertThat(problems())
-                .startsWith(
-                        "WARNING was left behind on node3",
-                        "Save what you need of it, and then run this on node3: muster volume rm " + MEMBERS);
-
-        disks.host("node3").orElseThrow().disk.remove(MEMBERS);
+        disks.host("node1").orElseThrow().disk.remove(MEMBERS);
         pass();
-        assertThat(running("db")).containsExactly("node1", "node2", "node3");
+        assertThat(running("db")).containsExactly("node3", "node2", "node1");
         assertThat(problems()).isEmpty();
     }
 
-    @Test
-    void nothingWaitsForDataThatWasLeftOnANodeThatIsDown() {
-        deploy(numbered(2));
-        disks.host("node1").orElseThrow().disconnect();
+    private void drainAndForget(String node) {
+        simulation.availability(node, Availability.AVAILABILITY_DRAIN);
         pass();
-
-        assertThat(running("db")).containsExactly("node3", "node2");
-        assertThat(cluster.calls.list(ListStorageRequest.getDefaultInstance()).getAdviceMap())
-                .isEmpty();
+        cluster.calls.forget(
+                ForgetVolumeRequest.newBuilder().setName(MEMBERS + "@" + node).build());
+        pass();
     }
 
     @Test
@@ -340,18 +317,6 @@ class VolumeIdentityTest {
             remove("one");
             remove("two");
         }
-    }
-
-    @Test
-    void aVolumeWithoutCopiesEndsWithItsNode() {
-        var host = deploy(plain("db", 1));
-        disks.hosts.remove(host);
-
-        simulation.removeNode(host.node);
-        pass();
-
-        assertThat(running("db")).containsExactly("node2");
-        assertThat(cluster.state().volumeIndex().reporters()).containsExactly("node2");
     }
 
     @Test

@@ -3,9 +3,7 @@ package dev.muster.manager.storage;
 import static dev.muster.manager.storage.SimulatedDisks.MEMBERS;
 import static dev.muster.manager.storage.StorageCluster.mounting;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.AdoptVolumeRequest;
 import dev.muster.api.Availability;
 import dev.muster.api.ConsequenceLists;
 import dev.muster.api.ForgetVolumeRequest;
@@ -77,7 +75,7 @@ class VolumeOwnersTest extends DiskScenario {
     }
 
     @Test
-    void aNumberedReplicaThatWasAllowedToStartEmptyCanReturn() {
+    void aNumberedReplicaThatWasAllowedToStartEmptyKeepsItsNewData() {
         deploy(numbered("db", 2));
         var labelled = numbered("db", 2);
         labelled.getTaskBuilder()
@@ -86,17 +84,10 @@ class VolumeOwnersTest extends DiskScenario {
                 .getVolumeBuilder()
                 .putLabels("muster.start-empty", "true");
         drainFor("node1", () -> update(labelled));
-        assertThat(problems(HealthProblem.Topic.VOLUME)).isEmpty();
         update(numbered("db", 2));
-        assertThat(problems(HealthProblem.Topic.VOLUME)).containsExactly("was left behind on node1");
 
-        var adoption = AdoptVolumeRequest.newBuilder().setName(MEMBERS);
-        assertThatThrownBy(() -> cluster.calls.adopt(adoption.setNode("node2").build()))
-                .hasMessageContaining("needs no adoption");
-        cluster.calls.adopt(adoption.setNode("node1").build());
-        pass(40);
-
-        assertThat(running("db")).containsExactly("node1", "node2");
+        assertThat(running("db")).containsExactly("node3", "node2");
+        assertThat(problems(HealthProblem.Topic.VOLUME)).isEmpty();
     }
 
     @Test
@@ -131,17 +122,17 @@ class VolumeOwnersTest extends DiskScenario {
     }
 
     @Test
-    void aRenamedReplicaThatStartsEmptyIsReported() {
+    void aRenamedReplicaWaitsForItsData() {
         deploy(numbered("db", 2));
         removeService();
 
         drainFor("node1", () -> simulation.create(numbered("redis", 2)));
 
-        assertThat(problems(HealthProblem.Topic.VOLUME)).containsExactly("was left behind on node1");
+        assertThat(running("redis")).containsExactly("node1", "node2");
     }
 
     @Test
-    void dataIsLeftBehindAlsoIfItsReplicaHadNoNumberAtFirst() {
+    void aReplicaWaitsForItsDataAlsoIfItHadNoNumberAtFirst() {
         deploy(plain(1, Map.of()));
         update(numbered("db", 1));
         update(numbered("db", 2));
@@ -149,18 +140,7 @@ class VolumeOwnersTest extends DiskScenario {
 
         drainFor("node1", () -> {});
 
-        assertThat(problems(HealthProblem.Topic.VOLUME)).containsExactly("was left behind on node1");
-    }
-
-    @Test
-    void dataIsLeftBehindAlsoIfAnotherServiceReadsIt() {
-        deploy(numbered("db", 2));
-        var shared = cluster.volume(MEMBERS + "@node1");
-        simulation.replace(shared.toBuilder().addOwners("exporter.node1").build());
-
-        drainFor("node1", () -> {});
-
-        assertThat(problems(HealthProblem.Topic.VOLUME)).containsExactly("was left behind on node1");
+        assertThat(running("db")).containsExactly("node1", "node2");
     }
 
     @Test

@@ -275,7 +275,7 @@ class StoragePagesTest {
                         "\"quiet\" data-remote-dialog=\"promote\"",
                         "Start without its data…");
         assertThat(site.page("volumes/db")).contains("promote --force db", "There is a safer way.");
-        assertThat(site.page("nodes/elm")).contains("tasks wait for the volumes db");
+        assertThat(site.page("nodes/elm")).contains("tasks wait for their data in db");
         assertThat(site.post("forget-volume", Map.of("volume", "db", "name", "bd")))
                 .contains("is not db");
         assertThat(site.post("forget-volume", Map.of("volume", "db", "name", "db")))

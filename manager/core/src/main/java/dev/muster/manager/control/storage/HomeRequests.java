@@ -11,7 +11,6 @@ import dev.muster.api.Volume;
 import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.service.placement.HostAnswers;
-import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.DeletedVolumes;
 import dev.muster.manager.service.volume.DivergedCopies;
@@ -27,6 +26,7 @@ import dev.muster.manager.storage.Operations;
 import dev.muster.manager.storage.VolumeGroup;
 import dev.muster.manager.text.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,13 +47,9 @@ record HomeRequests(NewOperations operations) {
                     "cannot be adopted: " + host + " has no such volume, or cannot read it"
                             + operations.advice(volume));
         }
-        if (SlotVolumes.isLeftBehind(state, volume) && volume.getHome().equals(nodeId)) {
-            adopt(returned(volume, request.getForce()), nodeId, request.getForce());
-            return;
-        }
+
         if (!VolumeRecords.isSingle(volume) && VolumeAdvice.of(state, volume).isEmpty()) {
-            throw refusal(
-                    volume, "needs no adoption: the tasks on " + host + " use it as it is, and no replica has left it");
+            throw refusal(volume, "needs no adoption: the tasks on " + host + " use it as it is");
         }
         if (VolumeState.of(state, volume).isReadable() && !volume.getHome().equals(nodeId) && !request.getForce()) {
             throw refusal(
@@ -62,27 +58,6 @@ record HomeRequests(NewOperations operations) {
                             + " has instead, add --force");
         }
         adopt(volume, nodeId, request.getForce());
-    }
-
-    /** Gives a numbered replica the data back that it has left on a node. What it has now is left in the same way. */
-    private Volume returned(Volume volume, boolean force) {
-        var state = operations.state;
-        var owner = VolumeOwner.parse(volume.getLeftBy());
-        if (state.node(volume.getHome()).filter(NodeEligibility::takesTasks).isEmpty()) {
-            throw refusal(volume, "cannot be adopted: " + volume.getHomeName() + " is not available for new tasks");
-        }
-        owner.record(state, volume.getName()).ifPresent(present -> {
-            operations.changes.update(owner.leave(state, present.toBuilder()).build());
-            operations.response.addWarnings(owner.text() + " returns to " + volume.getHomeName()
-                    + ". What it has written since stays on " + present.getHomeName());
-            replace(
-                    present,
-                    VolumeRecords.users(state, List.of(volume.getName()), present.getHome()).stream()
-                            .filter(task -> SlotVolumes.owner(state, task).equals(owner))
-                            .toList(),
-                    force);
-        });
-        return volume.toBuilder().clearLeftBy().addOwners(owner.text()).build();
     }
 
     private void replace(Volume volume, List<Task> users, boolean force) {
@@ -185,13 +160,7 @@ record HomeRequests(NewOperations operations) {
         requireIdle(volume);
         var rejoined = VolumeAdvice.rejoined(state, volume);
         if (operations.isLost(volume) && rejoined.isPresent()) {
-            var reach = HostAnswers.of(state, volume.getHome());
-            if (reach.isAlive()) {
-                throw refusal(
-                        volume,
-                        "is on " + volume.getHomeName() + ", which is down, but " + reach.text()
-                                + ". Reconnect that host, or switch it off");
-            }
+            requireOff(volume);
             adopt(volume, rejoined.get(), true);
         } else if (VolumeState.of(state, volume) instanceof VolumeState.Wrong) {
             operations.response.addWarnings(
@@ -199,8 +168,61 @@ record HomeRequests(NewOperations operations) {
                             + volume.getHomeName() + " has" + keptCopies(volume));
             operations.changes.update(VolumeRecords.deleted(volume.toBuilder()).build());
         } else {
-            drop(volume);
+            giveUp(volume);
         }
+    }
+
+    private void requireOff(Volume volume) {
+        var reach = HostAnswers.of(operations.state, volume.getHome());
+        if (reach.isAlive()) {
+            throw refusal(
+                    volume,
+                    "is on " + volume.getHomeName() + ", which is down, but " + reach.text()
+                            + ". Reconnect that host, or switch it off");
+        }
+    }
+
+    /** A record without owners stays, so that the data on the node does not bind its tasks again. */
+    private void giveUp(Volume volume) {
+        var state = operations.state;
+        var name = volume.getName();
+        var owner = formerOwner(volume);
+        if (owner.isEmpty()) {
+            drop(volume);
+            return;
+        }
+        var users = VolumeRecords.users(state, List.of(name), volume.getHome()).stream()
+                .filter(task ->
+                        task.getSlot() != 0 && SlotVolumes.owned(state, task).contains(name))
+                .toList();
+        if (operations.isLost(volume) && !users.isEmpty()) {
+            requireOff(volume);
+            replace(volume, users, true);
+        }
+        var left = volume.toBuilder();
+        if (VolumeRecords.isSingle(volume)) {
+            drop(volume);
+            var id = VolumeRecords.ownId(name, volume.getHome());
+            var blank = Volume.newBuilder().setId(id).setName(name).setImplicit(true);
+            left = state.volumes().getOrDefault(id, blank.build()).toBuilder()
+                    .setHome(volume.getHome())
+                    .setHomeName(volume.getHomeName());
+        }
+        operations.changes.createOrUpdate(
+                left.clearOwners().setLeftBy(owner.get().text()).build());
+    }
+
+    /** One of the slots that would wait for the volume, numbered replicas first. Without a record, their tasks say which. */
+    private Optional<VolumeOwner> formerOwner(Volume volume) {
+        if (!VolumeRecords.hasHome(volume) || VolumeRecords.isForgotten(volume)) {
+            return Optional.empty();
+        }
+        var waiting = operations.finder.group(volume).uses().stream()
+                .flatMap(use -> use.tasks().stream())
+                .filter(task -> SlotVolumes.owned(operations.state, task).contains(volume.getName()))
+                .map(task -> SlotVolumes.owner(operations.state, task));
+        return (volume.getOwnersCount() > 0 ? VolumeOwner.of(volume) : waiting)
+                .max(Comparator.comparing(VolumeOwner::isNumbered));
     }
 
     /** For a user who has yet to decide. */
@@ -246,7 +268,9 @@ record HomeRequests(NewOperations operations) {
                                     + " stay at the target, but `muster backup ls` will not list them");
         }
         Operations.retireStandby(state, volume.toBuilder(), true, operations.changes, operations.random);
-        operations.changes.delete(volume);
+        if (volume.hasMeta()) {
+            operations.changes.delete(volume);
+        }
     }
 
     private void requireIdle(Volume volume) {

@@ -12,6 +12,7 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.volume.NewestCopy;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
@@ -34,7 +35,13 @@ record RecoveryRequests(NewOperations operations) {
 
     /** Says which volumes depend on a node that a new leader has not heard from yet: their home, or else that of a copy. */
     static Stream<String> undecided(ClusterState state) {
-        return state.volumeIndex().explicit().values().stream().flatMap(volume -> undecided(state, volume).stream());
+        return needed(state).flatMap(volume -> undecided(state, volume).stream());
+    }
+
+    /** The volumes that may have copies, except those that their tasks have left. */
+    private static Stream<Volume> needed(ClusterState state) {
+        return state.volumeIndex().explicit().values().stream()
+                .filter(volume -> !SlotVolumes.isSpare(state, volume) && !VolumeRecords.isForgotten(volume));
     }
 
     private static Optional<String> undecided(ClusterState state, Volume volume) {
@@ -50,12 +57,12 @@ record RecoveryRequests(NewOperations operations) {
         if (request.getMissing()) {
             undecided(operations.state).forEach(operations.response::addRefusals);
             // The data of a home that is up may come back, so each of these needs its own decision.
-            operations.state.volumeIndex().explicit().values().stream()
+            needed(operations.state)
                     .filter(volume -> !isMissing(volume))
                     .flatMap(volume -> VolumeAdvice.of(operations.state, volume).stream())
                     .forEach(advice -> operations.response.addRefusals(advice.line()));
             operations.each(
-                    operations.state.volumeIndex().explicit().values().stream()
+                    needed(operations.state)
                             .filter(volume -> isMissing(volume)
                                     && undecided(operations.state, volume).isEmpty())
                             .toList(),
@@ -189,7 +196,7 @@ record RecoveryRequests(NewOperations operations) {
                     ? "has no backup, and the node of its standby copy is lost too"
                     : "has no backup";
             if (!group.uses().isEmpty()) {
-                throw refusal(volume, reason + ". To start without its data: muster volume forget " + volume.getName());
+                throw refusal(volume, reason + ". To start without its data: muster volume forget " + volume.getId());
             }
             operations.response.addWarnings("volume " + volume.getId() + " " + reason + ", and no service uses it");
             return;

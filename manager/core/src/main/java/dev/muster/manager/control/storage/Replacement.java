@@ -118,6 +118,9 @@ record Replacement(NewOperations operations) {
                                 + operations.advice(other));
             }
         }
+        if (!arriving.getHome().equals(to)) {
+            operations.finder.staying(group, arriving.getHome()).forEach(operations.response::addWarnings);
+        }
         for (var volumes : moving.values()) {
             operations.begin(
                     operations.of(

@@ -127,10 +127,12 @@ record StorageRequests(NewOperations operations) {
                 .toList();
         volumes.forEach(one -> NewOperations.requireSingle(one, group));
         volumes.forEach(this::requireHome);
-        var gaps = group.names().stream()
-                .flatMap(name -> CopyGap.of(group, name).stream())
-                .filter(gap -> gap.kind() != CopyGap.Kind.EXTERNAL)
-                .map(CopyGap::warning)
+        var gaps = Stream.concat(
+                        group.names().stream()
+                                .flatMap(name -> CopyGap.of(group, name).stream())
+                                .filter(gap -> gap.kind() != CopyGap.Kind.EXTERNAL)
+                                .map(CopyGap::warning),
+                        operations.finder.staying(group, volume.getHome()))
                 .toList();
         if (!gaps.isEmpty() && !force) {
             throw refusal(

@@ -6,7 +6,9 @@ import dev.muster.api.container.MountRules;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.service.volume.VolumeReports;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -43,20 +45,33 @@ final class VolumeFinder {
                         "volume " + id + " is not known: `muster volume status` lists the known volumes"));
     }
 
-    /** The record of the volume. If its host has joined again, a volume without a record is found too. */
+    /** The record of the volume. One without a record is found too if its node is named, or its host has joined again. */
     Volume toForget(String id) {
         return usesOf(id)
                 .flatMap(use -> on(id, use.nodeId()).stream())
                 .filter(volume -> VolumeAdvice.rejoined(state, volume).isPresent())
                 .findFirst()
+                .or(() -> Optional.ofNullable(state.volumes().get(id)).filter(VolumeRecords::hasHome))
+                .or(() -> onNamedNode(id))
                 .orElseGet(() -> recorded(id));
     }
 
-    /** The node's own volume if that has the wrong data or was left behind, or else the one that tasks follow. */
+    private Optional<Volume> onNamedNode(String id) {
+        var parts = id.split("@", 2);
+        if (parts.length < 2 || state.node(parts[1]).isEmpty() || !uses.containsKey(parts[0])) {
+            return Optional.empty();
+        }
+        var found = on(parts[0], parts[1]);
+        return found.isEmpty() && VolumeReports.isAwaited(state, parts[1])
+                ? Optional.of(VolumeRecords.homed(state, blank(id, parts[0]).toBuilder(), parts[1], now)
+                        .build())
+                : found;
+    }
+
+    /** The node's own volume if that has the wrong data, or else the one that tasks follow. */
     Volume toAdopt(String name, String nodeId) {
         var here = VolumeRecords.on(state, name, nodeId);
-        if (here.isPresent()
-                && (VolumeState.of(state, here.get()).isUnusable() || SlotVolumes.isLeftBehind(state, here.get()))) {
+        if (here.isPresent() && VolumeState.of(state, here.get()).isUnusable()) {
             return here.get();
         }
         if (state.volumes().containsKey(name)) {
@@ -142,7 +157,7 @@ final class VolumeFinder {
     /** The repository may have backups of a volume that has neither data nor a record. */
     Volume toRestore(String name, String nodeId) {
         var own = state.volumes().get(VolumeRecords.ownId(name, nodeId));
-        if (own != null) {
+        if (own != null && !SlotVolumes.isSpare(state, own)) {
             return own;
         }
         var found = find(name, "");
@@ -171,7 +186,8 @@ final class VolumeFinder {
     }
 
     private boolean isBoundTo(String name, String nodeId) {
-        if (usesOf(name).noneMatch(use -> use.single().contains(name))) {
+        if (usesOf(name).noneMatch(use -> use.single().contains(name))
+                || VolumeRecords.isForgotten(state, name, nodeId)) {
             return false;
         }
         var volume = state.volumes().get(name);
@@ -182,6 +198,19 @@ final class VolumeFinder {
         boolean onlyThere = state.nodesWithVolume(name).equals(Set.of(nodeId));
         return usesOf(name)
                 .anyMatch(use -> use.nodeId().equals(nodeId) || (use.nodeId().isEmpty() && onlyThere));
+    }
+
+    /** Says which data the numbered replicas of the group leave on the node if their other volumes go elsewhere. */
+    Stream<String> staying(VolumeGroup group, String nodeId) {
+        return group.uses().stream()
+                .flatMap(use -> use.names().stream()
+                        .filter(name -> !use.single().contains(name))
+                        .filter(name -> state.volumeIndex()
+                                .owned(name, new VolumeOwner(use.serviceName(), Long.toString(use.slot())).text())
+                                .filter(volume -> volume.getHome().equals(nodeId))
+                                .isPresent())
+                        .map(name -> "the data of " + use.serviceName() + "." + use.slot() + " in volume " + name
+                                + " cannot follow, because that name lacks {{.Task.Slot}}"));
     }
 
     private static Volume valid(String name) {

@@ -88,9 +88,7 @@ public final class StorageHealth {
     /** A home that is lost is the problem of its node, and of the services that wait. */
     static Optional<HealthProblem> data(ClusterState state, Volume volume) {
         var found = VolumeState.of(state, volume);
-        if (SlotVolumes.isLeftBehind(state, volume) && (volume.getOwnersCount() == 0 || !found.isUnusable())) {
-            return Optional.of(leftBehind(state, volume));
-        }
+
         if ((!found.isUnusable() && !volume.hasDivergence()) || found instanceof VolumeState.Lost) {
             return Optional.empty();
         }
@@ -147,34 +145,6 @@ public final class StorageHealth {
         var found =
                 state.volumeIndex().reported(volume.getName(), volume.getHome()).getMeta();
         return (found.getVersion() > home.getVersion() ? found : home).getUpdatedAt();
-    }
-
-    private static HealthProblem leftBehind(ClusterState state, Volume volume) {
-        var name = volume.getName();
-        var host = volume.getHomeName();
-        var removal = "run this on " + host + ": muster volume rm " + name;
-        var back = "muster volume adopt " + name + " " + VolumeAdvice.reference(state, volume.getHome());
-        // If its present data was adopted, a return would lead in a circle.
-        boolean chosen = state.volumeIndex()
-                .owned(name, volume.getLeftBy())
-                .filter(present -> present.getGeneration() > 1)
-                .isPresent();
-        return Problems.of(
-                        Topic.VOLUME,
-                        volume.getId(),
-                        Mark.WARN,
-                        volume.getMeta().getUpdatedAt(),
-                        name,
-                        "was left behind on " + host)
-                .setWhy("The replica " + volume.getLeftBy()
-                        + " has gone on without this data, on another node. No other replica gets it.")
-                .setFix(
-                        chosen
-                                ? "Save what you need of it, and then " + removal + "\nOr return the replica to it: "
-                                        + back
-                                : "Return the replica to it, which deletes nothing: " + back
-                                        + "\nOr, if it is not needed, " + removal)
-                .build();
     }
 
     static Optional<HealthProblem> backup(ClusterState state, Volume volume, Instant now) {

@@ -12,6 +12,8 @@ import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.FailureHistory;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -136,7 +138,9 @@ public final class Replacements {
     private boolean hasLostItsData(Service service, Task task) {
         return Members.haveLocalVolumes(service)
                 && !task.getNodeId().isEmpty()
-                && state.node(task.getNodeId()).isEmpty();
+                && (state.node(task.getNodeId()).isEmpty()
+                        || SlotVolumes.owned(state, task).stream()
+                                .anyMatch(name -> VolumeRecords.isForgotten(state, name, task.getNodeId())));
     }
 
     private boolean isUnproven(Service service) {

@@ -99,15 +99,19 @@ public final class BoundTasks {
     private List<String> volumes(Service service, Task task) {
         var current = state.revision(service.getId(), service.getRevision()).orElseThrow();
         var own = HomeVolumes.of(state.revision(task), task.getSlot());
-        return HomeVolumes.exclusive(service.getSpec(), current, task.getSlot()).stream()
+        return SlotVolumes.awaited(service.getSpec(), current, task.getSlot()).stream()
                 .filter(name -> own.contains(name) && isOn(name, task.getNodeId()))
                 .toList();
     }
 
     /** By its record or, if no record gives it a home, by the node's report. A node that has not reported may have it. */
     private boolean isOn(String name, String nodeId) {
-        if (VolumeRecords.on(state, name, nodeId).isPresent()) {
-            return true;
+        var recorded = VolumeRecords.on(state, name, nodeId).orElse(null);
+        if (recorded != null) {
+            // A numbered replica follows its disk to another node by itself.
+            return !VolumeRecords.isForgotten(recorded)
+                    && (VolumeRecords.isSingle(recorded)
+                            || CopyList.otherNodeWithData(state, recorded).isEmpty());
         }
         var volume = state.volumes().get(name);
         return (state.nodesWithVolume(name).contains(nodeId) || VolumeReports.isAwaited(state, nodeId))

@@ -34,11 +34,12 @@ public final class HomeVolumes {
      */
     public static Optional<String> startEmptyAdvice(ClusterState state, List<String> volumes) {
         for (var name : volumes) {
-            var volume = state.volumes().getOrDefault(name, Volume.getDefaultInstance());
-            var policy = volume.getPolicy();
+            var policy = state.volumes()
+                    .getOrDefault(name, Volume.getDefaultInstance())
+                    .getPolicy();
             if (policy.hasStandby()
                     || !policy.getSchedule().isEmpty()
-                    || VolumeOwner.of(volume).anyMatch(VolumeOwner::isNumbered)) {
+                    || VolumeRecords.named(state, name).flatMap(VolumeOwner::of).anyMatch(VolumeOwner::isNumbered)) {
                 return Optional.empty();
             }
         }

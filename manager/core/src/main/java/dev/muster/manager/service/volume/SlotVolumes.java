@@ -34,9 +34,14 @@ public final class SlotVolumes {
         if (Replicas.isGlobal(spec)) {
             return HomeVolumes.of(revision, state.node(task.getNodeId()).orElse(Node.getDefaultInstance()));
         }
+        return awaited(spec, revision, task.getSlot());
+    }
+
+    /** The names of the volumes for whose node a task of the slot waits. */
+    static List<String> awaited(ServiceSpec spec, ServiceRevision revision, long slot) {
         return isNumbered(spec, revision)
-                ? HomeVolumes.of(revision, task.getSlot())
-                : HomeVolumes.exclusive(spec, revision, task.getSlot());
+                ? HomeVolumes.of(revision, slot)
+                : HomeVolumes.exclusive(spec, revision, slot);
     }
 
     private static boolean isNumbered(ServiceSpec spec, ServiceRevision revision) {
@@ -58,11 +63,19 @@ public final class SlotVolumes {
                 && task.getStatus().getState() != TaskState.TASK_REJECTED;
     }
 
-    /** Whether the volume still has the earlier data of a replica whose service cares about it. */
-    public static boolean isLeftBehind(ClusterState state, Volume volume) {
-        return !volume.getLeftBy().isEmpty()
-                && mounts(state, volume.getLeftBy(), volume.getName())
-                && state.node(volume.getHome()).isPresent();
+    /** Whether no task needs this volume of a further replica any more: its service is back to one task, which has another. */
+    public static boolean isSpare(ClusterState state, Volume volume) {
+        var named = state.volumes().get(volume.getName());
+        if (named == null || VolumeRecords.isSingle(volume) || volume.getOwnersCount() > 0) {
+            return false;
+        }
+        return VolumeOwner.of(named)
+                        .filter(VolumeOwner::isSole)
+                        .flatMap(owner -> state.serviceNamed(owner.service()).stream())
+                        .anyMatch(service -> !volume.hasPolicy()
+                                || service.getId().equals(volume.getPolicy().getServiceId()))
+                && VolumeRecords.users(state, List.of(volume.getName()), volume.getHome()).stream()
+                        .noneMatch(TaskStates::active);
     }
 
     /** Whether the volume's node is lost, and tasks use the same data on another one, as after its host has joined again. */
@@ -96,7 +109,7 @@ public final class SlotVolumes {
     /** For a service that is about to change: each unusable volume that its only task has waited for. */
     public static Stream<VolumeAdvice> givenUp(ClusterState state, ServiceSpec spec, ServiceRevision revision) {
         var service = revision.getServiceName();
-        var kept = isNumbered(spec, revision) ? HomeVolumes.of(revision, 1) : HomeVolumes.exclusive(spec, revision, 1);
+        var kept = awaited(spec, revision, 1);
         return VolumeRecords.names(revision, 1)
                 .filter(name -> !kept.contains(name))
                 .flatMap(name -> new VolumeOwner(service, "").record(state, name).stream())
@@ -136,7 +149,13 @@ public final class SlotVolumes {
             return owned;
         }
         var named = state.volumes().get(name);
-        if (named == null || !VolumeRecords.binds(named) || VolumeRecords.hasOwn(state, name, lastNode)) {
+        if (named == null || !VolumeRecords.binds(named)) {
+            return Optional.empty();
+        }
+        if (VolumeRecords.isForgotten(state, name, lastNode)) {
+            return Optional.of(named).filter(volume -> !VolumeRecords.isForgotten(volume));
+        }
+        if (VolumeRecords.hasOwn(state, name, lastNode)) {
             return Optional.empty();
         }
         if (named.getOwnersCount() == 0

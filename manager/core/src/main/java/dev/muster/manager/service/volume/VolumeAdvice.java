@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * @param ways the first one loses nothing of which a copy is known
  */
 public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
+    /** The text is stored with each task that waits. */
+    private static final int MAX_NAMED = 10;
+
     /** What a way does. */
     public enum Action {
         /** The user brings a host or a disk back. */
@@ -99,6 +102,20 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                 .min(Comparator.comparing(Volume::getImplicit))
                 .orElseGet(() -> unrecorded(state, names.getFirst(), nodeId));
         return new WaysOut(state, volume).lost(state.node(nodeId).isEmpty());
+    }
+
+    /** The command that gives up a volume, and the others of its tasks on that node which have no copies. */
+    public static String forgetCommand(ClusterState state, String name, String nodeId) {
+        var volume = VolumeRecords.on(state, name, nodeId).filter(VolumeRecords::hasHome);
+        var others = volume.filter(Volume::getImplicit).stream()
+                .flatMap(first -> state.volumeIndex().homedOn(nodeId).values().stream()
+                        .filter(other -> other.getImplicit()
+                                && !other.getId().equals(first.getId())
+                                && other.getOwnersCount() > 0
+                                && first.getOwnersList().containsAll(other.getOwnersList())))
+                .limit(MAX_NAMED)
+                .map(other -> " " + other.getId());
+        return "muster volume forget " + VolumeRecords.idOn(state, name, nodeId) + others.collect(Collectors.joining());
     }
 
     /** Stands for the record of a volume whose node went down before it got one. */

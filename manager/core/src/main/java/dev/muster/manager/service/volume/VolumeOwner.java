@@ -62,11 +62,18 @@ public record VolumeOwner(String service, String slot) {
                 .findFirst();
     }
 
-    /** Whether the node's volume has data that a numbered replica of this service has, or has left. */
+    /** Whether the node's volume has data that another numbered replica of this service has, or has given up. */
     public boolean meetsReplica(ClusterState state, String name, String nodeId) {
         var volume = VolumeRecords.on(state, name, nodeId).orElse(Volume.getDefaultInstance());
         return of(volume).anyMatch(other -> isPeerOf(state, other))
-                || (!volume.getLeftBy().isEmpty() && isPeerOf(state, parse(volume.getLeftBy())));
+                || (!volume.getLeftBy().isEmpty()
+                        && isPeerOf(state, parse(volume.getLeftBy()))
+                        && !hasLeft(state, volume));
+    }
+
+    /** Whether it has given up the data of this record. */
+    public boolean hasLeft(ClusterState state, Volume volume) {
+        return !volume.getLeftBy().isEmpty() && inherits(state, parse(volume.getLeftBy()));
     }
 
     /** It goes on with other data. The record remembers a numbered replica, unless another one has shared the volume. */
@@ -78,7 +85,7 @@ public record VolumeOwner(String service, String slot) {
                 .setLeftBy(remembered ? text() : "");
     }
 
-    static Stream<VolumeOwner> of(Volume volume) {
+    public static Stream<VolumeOwner> of(Volume volume) {
         return volume.getOwnersList().stream().map(VolumeOwner::parse);
     }
 }

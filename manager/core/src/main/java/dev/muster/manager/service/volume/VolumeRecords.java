@@ -112,22 +112,33 @@ public final class VolumeRecords {
                 .clearStandbyFailure();
     }
 
-    /** Whether the record ends when its home is removed: it has no copies, and its tasks cannot mistake another volume for it. */
-    public static boolean endsWithHome(ClusterState state, VolumeOrBuilder volume) {
-        var home = volume.getHome();
-        return volume.getImplicit()
-                && (state.nodesWithVolume(volume.getName()).stream()
-                                .allMatch(
-                                        id -> id.equals(home) || state.node(id).isEmpty())
-                        || volume.getOwnersList().stream()
-                                .allMatch(
-                                        owner -> VolumeOwner.parse(owner).slot().equals(home)));
+    /** Whether its tasks have given the data up. It is still on its node, but none of them waits for it. */
+    public static boolean isForgotten(VolumeOrBuilder volume) {
+        return volume.getOwnersCount() == 0 && !volume.getLeftBy().isEmpty();
+    }
+
+    public static boolean isForgotten(ClusterState state, String name, String nodeId) {
+        return on(state, name, nodeId).filter(VolumeRecords::isForgotten).isPresent();
+    }
+
+    /** Whether another record describes what its node has under the name, as after a move to that node. */
+    public static boolean isSuperseded(ClusterState state, VolumeOrBuilder volume) {
+        var named = state.volumes().get(volume.getName());
+        return !isSingle(volume)
+                && hasHome(volume)
+                && named != null
+                && named.getHome().equals(volume.getHome());
     }
 
     public static Optional<Volume> on(ClusterState state, String name, String nodeId) {
         return Optional.ofNullable(state.volumes().get(name))
                 .filter(volume -> volume.getHome().equals(nodeId))
                 .or(() -> Optional.ofNullable(state.volumes().get(ownId(name, nodeId))));
+    }
+
+    /** What a command calls the volume on the node, with or without a record. */
+    public static String idOn(ClusterState state, String name, String nodeId) {
+        return on(state, name, nodeId).map(Volume::getId).orElse(ownId(name, nodeId));
     }
 
     /** The name of a volume in use that the node lacks. Its disk may be mounted yet, and would hide what is put there meanwhile. */

@@ -70,32 +70,32 @@ final class WaysOut {
                         .filter(id -> !newest.withEarlierState().contains(id))
                         .limit(2)
                         .forEach(id -> adopt(id, condition + "use the other data on " + host(id)));
-                var standby = volume.getStandby();
-                if (CopyList.existing(state, volume.getName(), standby).isPresent()
-                        && NodeEligibility.unreachable(state.node(standby.getNodeId()))) {
-                    ways.add(new Way(
-                            Action.REMOVE_NODE,
-                            standby.getNodeId(),
-                            "if that host is lost, give up its copy",
-                            "muster node rm " + reference(standby.getNodeId())));
-                } else {
-                    add(
-                            Action.FORGET,
-                            volume.getHome(),
-                            condition + "start without its data",
-                            "forget " + volume.getId());
-                }
-            } else {
-                ways.add(new Way(
-                        Action.REMOVE_NODE,
-                        volume.getHome(),
-                        condition + "give up its data",
-                        "muster node rm " + reference(volume.getHome())));
+            }
+            giveUp(condition);
+            if (!removed) {
                 HomeVolumes.startEmptyAdvice(state, List.of(volume.getName()))
                         .ifPresent(text -> ways.add(new Way(Action.START_EMPTY, volume.getHome(), text, "")));
             }
         }
         return advice(cause);
+    }
+
+    private void giveUp(String condition) {
+        var standby = volume.getStandby();
+        if (CopyList.existing(state, volume.getName(), standby).isPresent()
+                && NodeEligibility.unreachable(state.node(standby.getNodeId()))) {
+            ways.add(new Way(
+                    Action.REMOVE_NODE,
+                    standby.getNodeId(),
+                    "if " + host(standby.getNodeId()) + " is lost too, give up its copy",
+                    "muster node rm " + reference(standby.getNodeId())));
+        } else {
+            ways.add(new Way(
+                    Action.FORGET,
+                    volume.getHome(),
+                    condition + "start without its data",
+                    VolumeAdvice.forgetCommand(state, volume.getName(), volume.getHome())));
+        }
     }
 
     VolumeAdvice wrong(DataCheck check, ReportedVolume found) {

@@ -96,6 +96,15 @@ final class RecordOwners {
                 && !NodeEligibility.unreachable(state.node(task.getNodeId()));
     }
 
+    /** Whether it runs, and no drain or update is about to replace it on another node. */
+    private boolean stays(Task task) {
+        return runs(task)
+                && !NodeEligibility.evicts(state.node(task.getNodeId()))
+                && state.tasksBySlot(Slot.filed(task)).stream()
+                        .noneMatch(other ->
+                                TaskStates.active(other) && !other.getNodeId().equals(task.getNodeId()));
+    }
+
     /** Whether the service was scaled down to one task, and has not yet chosen which. */
     private boolean hasRivals(Task task, VolumeOwner owner) {
         return owner.isSole()
@@ -130,7 +139,9 @@ final class RecordOwners {
         var here = here(name, nodeId);
         boolean decided = earlier.isPresent()
                 || (single && here.isEmpty() && records.get(name).isPresent());
-        if ((!runs(task) && (decided || task.getDesiredState() == TaskState.TASK_REMOVE)) || hasRivals(task, owner)) {
+        if ((!runs(task) && (decided || task.getDesiredState() == TaskState.TASK_REMOVE))
+                || (here.filter(VolumeRecords::isForgotten).isPresent() && !stays(task))
+                || hasRivals(task, owner)) {
             return;
         }
         var id = single && takesName(name, owner, here)
@@ -156,7 +167,19 @@ final class RecordOwners {
                 volume.clearLeftBy();
             }
             records.put(volume.addOwners(owner.text()).build());
+            dropGivenUp(name, owner);
             services.add(task.getServiceId());
+        }
+    }
+
+    /** The record of what a replica has given up on a removed node is needed only until it has new data. */
+    private void dropGivenUp(String name, VolumeOwner owner) {
+        if (owner.isNumbered()) {
+            VolumeRecords.named(state, name)
+                    .flatMap(volume -> records.get(volume.getId()).stream())
+                    .filter(volume -> owner.hasLeft(state, volume)
+                            && state.node(volume.getHome()).isEmpty())
+                    .forEach(volume -> store(volume.toBuilder().clearLeftBy()));
         }
     }
 

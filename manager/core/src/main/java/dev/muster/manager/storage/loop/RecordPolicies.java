@@ -12,6 +12,7 @@ import dev.muster.api.service.JobRuns;
 import dev.muster.api.service.TaskStates;
 import dev.muster.manager.service.schedule.Schedule;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
@@ -47,7 +48,14 @@ final class RecordPolicies {
 
     /** For a record whose service has changed. */
     Volume follow(Volume volume) {
-        return volume.getImplicit() ? volume : withPolicy(volume, wanted(volume));
+        return volume.getImplicit() ? volume : withPolicy(volume, isUnused(volume) ? Optional.empty() : wanted(volume));
+    }
+
+    /** Whether the labels of its service no longer mean this volume. */
+    boolean isUnused(Volume volume) {
+        return SlotVolumes.isSpare(state, volume)
+                || VolumeRecords.isSuperseded(state, volume)
+                || VolumeRecords.isForgotten(volume);
     }
 
     /** A service that takes a volume over, as after a rename, also takes over its policy. */
@@ -111,6 +119,7 @@ final class RecordPolicies {
             }
             var nodeId = task.getNodeId();
             var used = VolumeRecords.names(state.revision(task), task.getSlot())
+                    .filter(name -> !VolumeRecords.isForgotten(state, name, nodeId))
                     .filter(name -> VolumeRecords.on(state, name, nodeId)
                             .filter(volume -> volume.hasPolicy() && VolumeRecords.hasHome(volume))
                             .isEmpty())

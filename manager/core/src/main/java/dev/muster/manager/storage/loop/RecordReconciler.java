@@ -8,7 +8,9 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeAdvice;
+import dev.muster.manager.service.volume.VolumeOwner;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.service.volume.VolumeState;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -40,6 +42,7 @@ final class RecordReconciler implements ControlLoop {
         var policies = new RecordPolicies(state, now, records);
         for (var volume : all ? state.volumes().values() : records(state, touched)) {
             boolean follows = all
+                    || policies.isUnused(volume)
                     || touched.ids(Kind.KIND_SERVICE)
                             .contains(volume.getPolicy().getServiceId());
             review(state, (follows ? policies.follow(volume) : volume).toBuilder(), records, now);
@@ -82,6 +85,10 @@ final class RecordReconciler implements ControlLoop {
                 .flatMap(id -> Stream.of(id, VolumeRecords.nameIn(id)))
                 .flatMap(id -> Stream.ofNullable(state.volumes().get(id)))
                 .forEach(volume -> records.put(volume.getId(), volume));
+        touched.ids(Kind.KIND_VOLUME).stream()
+                .filter(id -> !id.contains("@"))
+                .flatMap(name -> VolumeRecords.named(state, name))
+                .forEach(volume -> records.put(volume.getId(), volume));
         return records.values();
     }
 
@@ -117,8 +124,15 @@ final class RecordReconciler implements ControlLoop {
             return;
         }
         var found = state.volumeIndex().reported(volume.getName(), volume.getHome());
-        if (volume.getImplicit()) {
-            reviewImplicit(state, volume, found, now);
+        // An empty volume binds nothing.
+        boolean empty = found.getContent() == ReportedVolume.Content.EMPTY
+                && DataCheck.of(volume.getVersion(), found) == DataCheck.OK
+                && state.node(volume.getHome()).isPresent();
+        if (VolumeRecords.isSuperseded(state, volume)
+                || (empty && (volume.getImplicit() || SlotVolumes.isSpare(state, volume.build())))) {
+            VolumeRecords.deleted(volume);
+        } else if (volume.getImplicit() && state.node(volume.getHome()).isEmpty()) {
+            reviewRemoved(state, volume, now);
         }
         if (VolumeRecords.hasHome(volume)
                 || volume.hasPolicy()
@@ -131,19 +145,17 @@ final class RecordReconciler implements ControlLoop {
         }
     }
 
-    /** An empty volume binds nothing. One on a removed node follows its disk to a new node. */
-    private static void reviewImplicit(ClusterState state, Volume.Builder volume, ReportedVolume found, Instant now) {
-        if (state.node(volume.getHome()).isPresent()) {
-            if (found.getContent() == ReportedVolume.Content.EMPTY
-                    && DataCheck.of(volume.getVersion(), found) == DataCheck.OK) {
-                VolumeRecords.deleted(volume);
-            }
-            return;
-        }
+    /** A volume on a removed node follows its disk to a new node. Until then its tasks wait, unless they were global. */
+    private static void reviewRemoved(ClusterState state, Volume.Builder volume, Instant now) {
+        var home = volume.getHome();
         var rejoined = VolumeAdvice.rejoined(state, volume.build());
+        // A numbered replica that has given its data up must not be taken for a new one, which may share a volume.
+        boolean remembers = VolumeRecords.isForgotten(volume)
+                && VolumeOwner.parse(volume.getLeftBy()).isNumbered();
         if (rejoined.isPresent()) {
             VolumeRecords.homed(state, volume, rejoined.get(), now);
-        } else if (VolumeRecords.endsWithHome(state, volume)) {
+        } else if (!remembers
+                && VolumeOwner.of(volume.build()).allMatch(owner -> owner.slot().equals(home))) {
             VolumeRecords.deleted(volume);
         }
     }

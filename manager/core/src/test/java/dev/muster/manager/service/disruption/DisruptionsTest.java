@@ -2,6 +2,7 @@ package dev.muster.manager.service.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Task;
@@ -15,6 +16,8 @@ import dev.muster.manager.storage.StorageCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DisruptionsTest {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -144,8 +147,9 @@ class DisruptionsTest {
         assertThat(quorum.waits()).isEmpty();
     }
 
-    @Test
-    void aMemberWhoseNodeIsRemovedStartsInTheVersionThatWaitsForIt() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberWhoseDataIsGivenUpStartsInTheVersionThatWaitsForIt(boolean removed) {
         cluster.put(Specs.node("node4").build());
         storage.deploy(Quorum.members("db", 3));
         quorum.keep("db", 2);
@@ -155,7 +159,13 @@ class DisruptionsTest {
         cluster.update("db", spec -> Specs.image(spec, "v2"));
         cluster.run(MINUTES);
 
-        cluster.removeNode(lost);
+        if (removed) {
+            cluster.removeNode(lost);
+            cluster.run(MINUTES);
+        }
+        for (var id : cluster.state().volumeIndex().homedOn(lost).keySet()) {
+            storage.calls.forget(ForgetVolumeRequest.newBuilder().setName(id).build());
+        }
         cluster.run(MINUTES);
 
         assertThat(images("db")).containsExactly("v2", "v2", "v2");

@@ -21,17 +21,19 @@ public record PageText(String text, List<Link> links) {
                     "See the copies",
                     "/volumes/$3"),
             new Rule(
-                    ": muster volume (?:adopt|forget|promote|restore) " + FLAGS + "(\\w[\\w-]*(?:\\.[\\w-]+)*)(?:[@ ]"
-                            + NAME + ")?",
+                    "(?:; to start without the data)?: muster volume forget (\\w[\\w-]*(?:\\.[\\w-]+)*)(?:[@ ]" + NAME
+                            + ")*",
+                    "",
+                    "See the volume",
+                    "/volumes/$1"),
+            new Rule(
+                    ": muster volume (?:adopt|promote|restore) " + FLAGS + "(\\w[\\w-]*(?:\\.[\\w-]+)*)(?:[@ ]" + NAME
+                            + ")?",
                     "",
                     "See the volume",
                     "/volumes/$1"),
             new Rule("; see: muster volume status", "", "See the volumes", "/volumes"),
-            new Rule(
-                    "(its data|its copy): muster node rm " + NAME,
-                    "$1 by removing the node",
-                    "See the node",
-                    "/nodes/$2"),
+            new Rule("(its copy): muster node rm " + NAME, "$1 by removing the node", "See the node", "/nodes/$2"),
             new Rule(
                     "(?:; to [a-z ]+)?: muster volume move " + NAME + "(?: " + NAME + ")?",
                     "",

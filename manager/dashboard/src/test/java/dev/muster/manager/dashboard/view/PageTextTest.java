@@ -19,7 +19,8 @@ class PageTextTest {
         no task runs until `muster service start web`                | no task runs until it is started    | /services/web#start
         use it: muster volume adopt my.db n.test; or not: muster volume forget my.db@n1. | use it; or not. | /volumes/my.db
         use the copy: muster volume promote --force db; or wait      | use the copy; or wait               | /volumes/db
-        give up its data: muster node rm elm                         | give up its data by removing the node | /nodes/elm
+        give up its copy: muster node rm elm                         | give up its copy by removing the node | /nodes/elm
+        it is drained; to start without the data: muster volume forget db@n1 logs@n1 | it is drained       | /volumes/db
         To get the backup: muster volume restore --at 12:00 db       | To get the backup, restore it       | /volumes/db
         `muster registry login r.test:5000` stores them in the cluster | the cluster can store them | /registries?registry=r.test:5000
         Secrets not found: a, b                                      | Secrets not found: a, b             | /secrets
