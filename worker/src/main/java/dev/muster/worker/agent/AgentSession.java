@@ -18,6 +18,7 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.api.service.TaskStates;
 import dev.muster.host.DurationText;
 import dev.muster.worker.usage.UsageReport;
 import io.grpc.stub.StreamObserver;
@@ -43,6 +44,9 @@ final class AgentSession {
      * registration, a full set of assignments and the same report again from each agent that gives up.
      */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
+
+    /** Enough for a busy host, and well below the time that a failing node gets to stop a task. */
+    private static final Duration VOLUME_REPORT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(5);
 
@@ -297,6 +301,12 @@ final class AgentSession {
     private void sendStatuses(String sessionId) throws InterruptedException {
         while (true) {
             var batch = parts.outbox().next();
+            if (batch.stream()
+                    .anyMatch(update -> TaskStates.terminal(update.getStatus().getState()))) {
+                // A program may write only when it stops, and its successor must then wait for those files.
+                var volumes = parts.node().volumes();
+                volumes.reporter().flushFirstFiles(volumes.used(), VOLUME_REPORT_TIMEOUT);
+            }
             var request =
                     UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId).addAllUpdates(batch);
             link.call(CALL_TIMEOUT, manager -> manager.updateTaskStatus(request.build()));

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the managers which volumes and copies this node has, and which volumes users have removed. Thread-safe. */
@@ -63,10 +64,15 @@ public final class VolumeReporter {
     private final AtomicReference<Set<String>> unneeded = new AtomicReference<>(Set.of());
     private volatile Map<String, ReportedVolume> lastFound = Map.of();
     private volatile boolean everStored;
+
+    /** The volumes that the managers know to have files. */
+    private volatile Set<String> filled = Set.of();
+
     private final StateLock lock = new StateLock();
     // Guarded by the lock.
     private long requested;
     private long reported;
+    private long overdue;
 
     /** @param used whether the volume has been used since the daemon started; such names are the last to be cut */
     VolumeReporter(
@@ -111,6 +117,21 @@ public final class VolumeReporter {
         wake();
         long own = lock.read(() -> requested);
         lock.await(() -> reported >= own);
+    }
+
+    /**
+     * The same for a limited time, and only if one of these volumes may have files that the managers do not know of. A disk
+     * that hangs is waited for only once.
+     */
+    public void flushFirstFiles(Set<String> names, Duration atMost) throws InterruptedException {
+        if (filled.containsAll(names) || lock.read(() -> reported < overdue)) {
+            return;
+        }
+        wake();
+        long own = lock.read(() -> requested);
+        if (!lock.await(() -> reported >= own, atMost)) {
+            lock.update(() -> overdue = own);
+        }
     }
 
     /**
@@ -263,6 +284,10 @@ public final class VolumeReporter {
                 for (var volume : report.getVolumesList()) {
                     sent.compute(volume.getName(), (name, _) -> volume.equals(absent(name)) ? null : volume);
                 }
+                filled = sent.values().stream()
+                        .filter(volume -> volume.getContent() == ReportedVolume.Content.FILLED)
+                        .map(ReportedVolume::getName)
+                        .collect(Collectors.toUnmodifiableSet());
                 tombstones.forEach(removed::drop);
             }
         }

@@ -11,12 +11,14 @@ import dev.muster.worker.event.HostEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +69,37 @@ class VolumeReporterTest {
         assertThat(next().getExpiredList()).containsExactlyInAnyOrderElementsOf(expired);
         assertThat(reporter.mayDelete(expired)).containsExactly("moved");
         assertThat(reporter.mayDelete(expired)).isEmpty();
+    }
+
+    @Test
+    void theEndOfATaskWaitsOnlyForFilesThatTheManagersDoNotKnow() throws Exception {
+        var reporter = volumes.reporter();
+        fill("db");
+        next();
+        // Nothing reports, so a wait would not end.
+        reporter.flushFirstFiles(Set.of("db"), Duration.ofDays(1));
+        reporter.flushFirstFiles(Set.of("new"), Duration.ZERO);
+        reporter.flushFirstFiles(Set.of("new"), Duration.ofDays(1));
+
+        boot("first");
+        var names = ConcurrentHashMap.<String>newKeySet();
+        var thread = Thread.ofVirtual()
+                .start(() -> assertThatThrownBy(() -> volumes.reporter().run(report -> {
+                            report.getVolumesList().stream()
+                                    .filter(volume -> volume.getContent() == ReportedVolume.Content.FILLED)
+                                    .forEach(volume -> names.add(volume.getName()));
+                            return ReportVolumesResponse.newBuilder()
+                                    .setStored(true)
+                                    .build();
+                        }))
+                        .isInstanceOf(InterruptedException.class));
+        volumes.reporter().flush();
+        fill("new");
+        volumes.reporter().flushFirstFiles(Set.of("db", "new"), Duration.ofMinutes(1));
+        thread.interrupt();
+        thread.join();
+
+        assertThat(names).contains("new");
     }
 
     @Test

@@ -66,12 +66,12 @@ class DataSimulationTest {
 
     private static void assertFound(
             String rule,
-            String loopName,
+            String loopNames,
             UnaryOperator<ClusterState> seen,
             Consumer<Change.Builder> altered,
             Fault... faults) {
         UnaryOperator<ControlLoop> plant =
-                loop -> loop.name().equals(loopName) ? new Planted(loop, seen, altered) : loop;
+                loop -> loop.name().matches(loopNames) ? new Planted(loop, seen, altered) : loop;
         assertThat(LongStream.rangeClosed(1, MAX_SEEDS_FOR_BUG)
                         .mapToObj(seed -> catchThrowable(() -> new DataSimulation(seed, plant, List.of(faults)).run()))
                         .filter(Objects::nonNull)
@@ -129,7 +129,7 @@ class DataSimulationTest {
     void aSchedulerThatMixesUpTheHomesOfSlotsIsFound() {
         assertFound(
                 SimulatedDisks.OWN_SLOT,
-                "scheduler",
+                "scheduler|start",
                 state -> {
                     var seen = new ClusterStateBuilder(state);
                     state.volumes().values().stream()

@@ -16,7 +16,9 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.VolumeRecords;
+import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -153,6 +156,38 @@ class WaitingForDataTest extends DiskScenario {
         assertThat(simulation.tasks("db"))
                 .anyMatch(task -> TaskStates.runs(task) && task.getNodeId().equals(host.node));
         assertThat(cluster.state().volumeIndex().homedOn(old)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"single, drain", "single, constraint", "single, rebalance", "numbered, drain", "numbered, constraint"})
+    void aTaskMovesWithAnEmptyVolumeUnlessItWritesWhenItStops(String kind, String event) {
+        for (boolean writes : List.of(false, true)) {
+            var empty = new Simulation(1);
+            empty.nodes(3);
+            empty.agents().times(Duration.ofSeconds(1), Duration.ofSeconds(8));
+            empty.create(service(kind, Map.of()));
+            empty.run(Duration.ofMinutes(1));
+            var old = empty.tasks("db").getFirst();
+            var home = old.getNodeId();
+            switch (event) {
+                case "drain" -> empty.availability(home, Availability.AVAILABILITY_DRAIN);
+                case "constraint" -> empty.update("db", spec -> Specs.constrained(spec, "node.id!=" + home));
+                default -> empty.replace(old.toBuilder().setMoveTo("node3").build());
+            }
+            empty.run(Duration.ofSeconds(5));
+            assertThat(empty.state().task(old.getId())).get().matches(task -> !TaskStates.ended(task));
+
+            if (writes) {
+                FilledVolumes.on(empty.state(), home, empty.now(), MEMBERS).forEach(empty::commit);
+            }
+            empty.run(Duration.ofMinutes(2));
+
+            var started = empty.tasks("db").stream()
+                    .filter(task -> task.getSlot() == old.getSlot() && TaskStates.runs(task))
+                    .map(task -> task.getNodeId().equals(home) ? "at home" : "elsewhere")
+                    .collect(Collectors.joining());
+            assertThat(started).isEqualTo(!writes ? "elsewhere" : event.equals("drain") ? "" : "at home");
+        }
     }
 
     @Test

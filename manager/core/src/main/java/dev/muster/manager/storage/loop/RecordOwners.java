@@ -80,11 +80,12 @@ final class RecordOwners {
                         VolumeRecords.hasHome(volume) && !volume.getHome().equals(task.getNodeId()));
     }
 
-    /** A later task on the same node says the same, unless the service has changed. */
+    /** A later task on the same node says the same, unless the service has changed. One that may not start yet says nothing. */
     private boolean isLastOfSlot(Task task) {
         return state.tasksBySlot(Slot.filed(task)).stream()
                 .filter(other ->
                         !other.getNodeId().isEmpty() && TaskTimes.created(other).isAfter(TaskTimes.created(task)))
+                .filter(other -> other.getDesiredState() != TaskState.TASK_READY)
                 .allMatch(other -> other.getNodeId().equals(task.getNodeId())
                         && (other.getRevision() == task.getRevision() || !SlotVolumes.hasStarted(other)));
     }
