@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.DataVersion;
 import dev.muster.api.ReportVolumesResponse;

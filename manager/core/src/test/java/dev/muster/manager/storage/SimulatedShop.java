@@ -42,7 +42,7 @@ final class SimulatedShop {
     void deploy(boolean prune) {
         var database = StorageCluster.mounting(Specs.image(Specs.replicated(databaseName(), 1), image), VOLUME, policy);
         if (withLogs) {
-            StorageCluster.mounting(database, SimulatedDisks.LOGS, Map.of());
+            StorageCluster.mounting(database, SimulatedDisks.LOGS, Map.of("com.docker.stack.namespace", "shop"));
         }
         Specs.addPreStart(database).setImage("migrate").addCommand("check");
         var app = Specs.labelled(
