@@ -20,7 +20,6 @@ import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.loop.ControlLoop;
-import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Behaviour;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.query.Counts;
@@ -209,11 +208,7 @@ final class DataSimulation {
             case READ_ONLY_DISK -> hosts.readOnly(host);
             case CLONE, EQUAL_NAME -> hosts.copy(host, fault == Fault.EQUAL_NAME);
             case REJOIN -> hosts.rejoin(host);
-            case LOST_HOST -> {
-                hosts.lose(host);
-                VolumeRecords.on(cluster.state(), SimulatedDisks.MEMBERS, host.node)
-                        .ifPresent(disks::forgetMember);
-            }
+            case LOST_HOST -> hosts.loseAndForgetMember(host);
             case LATE_REPORTS -> host.silentUntil = simulation.now().plusSeconds(random.nextInt(90));
             case CUT_REPORTS -> host.cut = !host.cut;
             case DELETION -> {

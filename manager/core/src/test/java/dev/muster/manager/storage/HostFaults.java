@@ -1,6 +1,8 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.NodeState;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ClusterState;
@@ -107,6 +109,16 @@ final class HostFaults {
     void lose(SimulatedHost host) {
         disks.hosts.remove(host);
         add(new SimulatedDisk(), leave(host));
+    }
+
+    /** The numbered replica that had its data there may then start empty. */
+    void loseAndForgetMember(SimulatedHost host) {
+        lose(host);
+        VolumeRecords.on(simulation.state(), SimulatedDisks.MEMBERS, host.node).ifPresent(volume -> {
+            cluster.calls.forget(
+                    ForgetVolumeRequest.newBuilder().setName(volume.getId()).build());
+            disks.recordedMembers.clear();
+        });
     }
 
     void rejoin(SimulatedHost host) {

@@ -2,7 +2,6 @@ package dev.muster.manager.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.StorageResponse;
 import dev.muster.api.Task;
@@ -77,11 +76,11 @@ final class SimulatedDisks {
 
     private final Set<String> pulled = new HashSet<>();
     private final Set<String> judged = new HashSet<>();
-    private final Set<Long> recordedMembers = new HashSet<>();
 
     /** Without those that are lost. */
     final List<SimulatedHost> hosts = new ArrayList<>();
 
+    final Set<Long> recordedMembers = new HashSet<>();
     final NavigableMap<Instant, Copy> backups = new TreeMap<>();
 
     /** The backups that the present managers have never had in the record. */
@@ -247,12 +246,6 @@ final class SimulatedDisks {
             }
         }
         return all;
-    }
-
-    void forgetMember(Volume volume) {
-        cluster.calls.forget(
-                ForgetVolumeRequest.newBuilder().setName(volume.getId()).build());
-        recordedMembers.clear();
     }
 
     void revived(Copy copy) {
