@@ -218,7 +218,7 @@ public final class DispatcherDriver implements AutoCloseable {
             if (found == null) {
                 return Optional.of(nodeId + " does not have " + entry.getKey());
             }
-            if (!NodeItems.same(withoutVolumes(found), entry.getValue())) {
+            if (!NodeItems.same(withoutVolumes(found), withoutVolumes(entry.getValue()))) {
                 return Optional.of(nodeId + " has " + entry.getKey() + " as it was");
             }
         }
