@@ -63,7 +63,7 @@ final class MountConsequences {
         if (now.isPresent()
                 && old.isRedefinedBy(now.get())
                 && !undoesFailedUpdate(change, now.get())
-                && (sameData || !OwnedData.has(before, change.before(), old))) {
+                && (sameData || !Ownership.holds(before, change.before(), old))) {
             return Optional.of(
                     change.loss(
                             Consequence.Type.LESS_PROTECTED,
@@ -73,7 +73,7 @@ final class MountConsequences {
         }
         if (now.isPresent()
                 && now.get().data().equals(old.data())
-                && (sameData || !OwnedData.has(before, change.before(), old))) {
+                && (sameData || !Ownership.holds(before, change.before(), old))) {
             if (!HomeVolumes.staysWhereItIs(old.mount())
                     || !ServiceMounts.mayStartEmpty(now.get().mount())) {
                 return Optional.empty();
@@ -121,7 +121,7 @@ final class MountConsequences {
                 ? "To keep the data, use "
                         + SwarmMarks.stackFileLines(old.name(), old.mount().getTarget())
                 : "To keep the data, mount " + old.data() + " at " + old.mount().getTarget() + " as before";
-        return OwnedData.has(before, change.before(), old) ? change.refused(loss, way) : loss;
+        return Ownership.holds(before, change.before(), old) ? change.refused(loss, way) : loss;
     }
 
     private Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {

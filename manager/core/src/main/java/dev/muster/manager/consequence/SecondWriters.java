@@ -116,13 +116,13 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                 ImageReference.nameOf(container.getImage()), container.getCommandList(), container.getArgsList());
     }
 
-    /** Where the data is, as in {@link OwnedData#where}, if the service has one task, which has run on it. */
+    /** Where the data is, as in {@link Ownership#where}, if the service has one task, which has run on it. */
     private Optional<String> onlyWriter(Service service, String name) {
         return DataMount.of(SpecChange.revision(service), 1).stream()
                 .filter(data -> data.name().equals(name)
                         && data.hasSingleWriter(service.getSpec())
                         && !service.getCreatedWithSeveral())
-                .flatMap(data -> OwnedData.where(before, service, data).stream())
+                .flatMap(data -> Ownership.where(before, service, data).stream())
                 .findFirst();
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.manager.node.dispatcher;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.DataPlace;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
@@ -68,8 +70,7 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                             .forEach(volume -> homes.add(volume.getHome()));
                 case KIND_SERVICE -> changes.compareService(before, after, id);
                 case KIND_DATA_PLACE ->
-                    Stream.ofNullable(before.dataPlaces().get(id))
-                            .forEach(place -> changes.addNotRunning(after.tasksByService(place.getServiceId())));
+                    changes.addNotRunning(tasksOf(before.dataPlaces().get(id), after));
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -174,6 +175,10 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
         Stream.of(operation.getFrom(), operation.getTo())
                 .filter(id -> !id.isEmpty())
                 .forEach(own::add);
+    }
+
+    private static List<Task> tasksOf(@Nullable DataPlace place, ClusterState state) {
+        return place == null ? List.of() : state.tasksByService(place.getServiceId());
     }
 
     private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {

@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The facts on which a change is refused: whether a task that has its data to itself has run on a mount. Pure. */
-final class OwnedData {
-    private OwnedData() {}
+final class Ownership {
+    private Ownership() {}
 
     /** A service that was created with several replicas owns only what is named after its slots. */
-    static boolean has(ClusterState state, Service service, Mounted mounted) {
+    static boolean holds(ClusterState state, Service service, Mounted mounted) {
         var spec = service.getSpec();
         var data = new DataMount(mounted.name(), mounted.mount(), SpecChange.revision(service), mounted.slot());
         boolean owned = ReplicaIdentity.has(spec.getTask())
