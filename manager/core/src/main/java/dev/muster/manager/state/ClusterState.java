@@ -7,7 +7,6 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
-import dev.muster.api.DataPlace;
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -236,15 +235,11 @@ public final class ClusterState {
     public Optional<ClusterLogin> loginFor(String image) {
         return logins().isEmpty()
                 ? Optional.empty()
-                : RegistryNames.ofImage(image).map(name -> logins().get(name));
+                : RegistryNames.ofImage(image).map(logins()::get);
     }
 
     public SortedMap<String, Volume> volumes() {
         return table(Kind.KIND_VOLUME);
-    }
-
-    public SortedMap<String, DataPlace> dataPlaces() {
-        return table(Kind.KIND_DATA_PLACE);
     }
 
     public SortedMap<String, StorageOperation> operations() {

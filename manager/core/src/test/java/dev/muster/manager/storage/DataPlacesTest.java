@@ -15,6 +15,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeOptions;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.manager.simulation.Simulation;
@@ -238,7 +239,7 @@ class DataPlacesTest {
         update(Specs.labelled(kind.spec("db", 2), "muster.accept", kind.data()));
         storage.run(Duration.ofMinutes(1));
         assertThat(running()).hasSize(2);
-        assertThat(cluster.state().dataPlaces()).isEmpty();
+        assertThat(DataPlaces.all(cluster.state())).isEmpty();
         assertThat(cluster.service("db").getKeptVolumesList()).isEmpty();
     }
 

@@ -19,7 +19,6 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.VolumeReport;
-import dev.muster.manager.service.volume.CopyList;
 import dev.muster.manager.service.volume.VolumeNeeds;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
@@ -284,13 +283,8 @@ final class Dispatcher implements AutoCloseable {
     ReportVolumesResponse reportVolumes(String nodeId, String sessionId, VolumeReport report) {
         var result = nodeReports.volumes(nodeId, report, () -> session(nodeId, sessionId));
         result.filter(one -> !(one instanceof ProposalResult.Refused)).ifPresent(this::require);
-        var state = states.current();
-        return ReportVolumesResponse.newBuilder()
+        return VolumeNeeds.answer(states.current(), nodeId, report)
                 .setStored(result.filter(ProposalResult::accepted).isPresent())
-                .addAllUnneeded(VolumeNeeds.unneeded(state, nodeId, report.getUnusedList()))
-                .addAllNeeded(report.getExpiredList().stream()
-                        .filter(name -> CopyList.areNeeded(state, name, nodeId))
-                        .toList())
                 .build();
     }
 

@@ -1,7 +1,6 @@
 package dev.muster.manager.node.dispatcher;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.DataPlace;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
@@ -11,6 +10,7 @@ import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.ServiceMounts;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.state.ClusterState;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
@@ -70,7 +69,8 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
                             .forEach(volume -> homes.add(volume.getHome()));
                 case KIND_SERVICE -> changes.compareService(before, after, id);
                 case KIND_DATA_PLACE ->
-                    changes.addNotRunning(tasksOf(before.dataPlaces().get(id), after));
+                    DataPlaces.stored(before, id)
+                            .ifPresent(place -> changes.addNotRunning(after.tasksByService(place.getServiceId())));
                 case KIND_CLUSTER_VOLUME ->
                     Stream.of(before, after)
                             .flatMap(state ->
@@ -98,16 +98,22 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
             }
         }
         homes.forEach(id -> changes.addNotRunning(after.tasksByNode(id).values()));
+        changes.addWorkWithSecrets(update);
+        return changes;
+    }
+
+    /** Standby nodes get logins and shared images, and CSI drivers get secrets. */
+    private void addWorkWithSecrets(ClusterStates.Update update) {
+        var after = update.after();
         if (update.touched().touches(Kind.KIND_REGISTRY) || update.touched().touches(Kind.KIND_SHARED_IMAGE)) {
-            after.taskQueries().leasedTasks().forEach(changes::addStandbyNode);
+            after.taskQueries().leasedTasks().forEach(this::addStandbyNode);
         }
         if (update.touched().touches(Kind.KIND_SECRET)) {
             after.clusterVolumes().values().stream()
                     .filter(volume -> volume.getSpec().getSecretsCount() > 0)
                     .flatMap(CsiAssignments::nodes)
-                    .forEach(changes.own::add);
+                    .forEach(own::add);
         }
-        return changes;
     }
 
     private void compareService(ClusterState before, ClusterState after, String id) {
@@ -175,10 +181,6 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
         Stream.of(operation.getFrom(), operation.getTo())
                 .filter(id -> !id.isEmpty())
                 .forEach(own::add);
-    }
-
-    private static List<Task> tasksOf(@Nullable DataPlace place, ClusterState state) {
-        return place == null ? List.of() : state.tasksByService(place.getServiceId());
     }
 
     private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {

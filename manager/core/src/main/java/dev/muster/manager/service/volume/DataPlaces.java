@@ -4,6 +4,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.DataPlace;
 import dev.muster.api.Explained;
 import dev.muster.api.FoundMount;
+import dev.muster.api.Kind;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -18,6 +19,7 @@ import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +36,19 @@ public final class DataPlaces {
 
     private DataPlaces() {}
 
+    public static Stream<DataPlace> all(ClusterState state) {
+        return state.objects(Kind.KIND_DATA_PLACE).values().stream().map(DataPlace.class::cast);
+    }
+
+    public static Optional<DataPlace> stored(ClusterState state, String id) {
+        return state.object(new ObjectKey(Kind.KIND_DATA_PLACE, id)).map(DataPlace.class::cast);
+    }
+
     /** The records of all slots that have run on data of this name. */
     public static Stream<DataPlace> named(ClusterState state, String name) {
         // '!' follows the space directly.
-        return state.dataPlaces().subMap(name + " ", name + "!").values().stream()
+        return state.objects(Kind.KIND_DATA_PLACE).subMap(name + " ", name + "!").values().stream()
+                .map(DataPlace.class::cast)
                 .filter(place -> place.getName().equals(name));
     }
 
@@ -49,7 +60,7 @@ public final class DataPlaces {
     }
 
     /** The id that the record of the mount has. Empty if no slot owns its data. */
-    public static Optional<String> id(Service service, DataMount data) {
+    private static Optional<String> id(Service service, DataMount data) {
         return data.owner(service.getSpec()).map(owner -> data.name() + " " + owner.text());
     }
 
@@ -59,7 +70,7 @@ public final class DataPlaces {
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        var stored = Optional.ofNullable(state.dataPlaces().get(id.get()));
+        var stored = stored(state, id.get());
         var known = stored.orElse(DataPlace.getDefaultInstance());
         return started(state, service, data.slot())
                 .filter(task -> TaskTimes.created(task).isAfter(Timestamps.instant(known.getForgottenAt())))

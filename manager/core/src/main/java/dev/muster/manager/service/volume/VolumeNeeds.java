@@ -5,10 +5,12 @@ import dev.muster.api.FindVolumeNeedsResponse;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
+import dev.muster.api.ReportVolumesResponse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.StorageOperation;
 import dev.muster.api.Volume;
 import dev.muster.api.VolumeNeed;
+import dev.muster.api.VolumeReport;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.state.ClusterState;
@@ -77,6 +79,15 @@ public final class VolumeNeeds {
         } else {
             byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(use);
         }
+    }
+
+    /** Which of the copies and volumes that the node would like to delete are needed. */
+    public static ReportVolumesResponse.Builder answer(ClusterState state, String nodeId, VolumeReport report) {
+        return ReportVolumesResponse.newBuilder()
+                .addAllUnneeded(unneeded(state, nodeId, report.getUnusedList()))
+                .addAllNeeded(report.getExpiredList().stream()
+                        .filter(name -> CopyList.areNeeded(state, name, nodeId))
+                        .toList());
     }
 
     /** Those of the node's volumes that nothing needs. */

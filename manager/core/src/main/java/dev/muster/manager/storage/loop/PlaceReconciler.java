@@ -3,6 +3,7 @@ package dev.muster.manager.storage.loop;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.DataPlace;
 import dev.muster.api.FoundMount;
+import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -61,8 +63,8 @@ final class PlaceReconciler implements ControlLoop {
                 }
             }
         }
-        if (removals && state.dataPlaces().size() > MAX_OF_REMOVED_SERVICES) {
-            state.dataPlaces().values().stream()
+        if (removals && state.objects(Kind.KIND_DATA_PLACE).size() > MAX_OF_REMOVED_SERVICES) {
+            DataPlaces.all(state)
                     .filter(place -> state.service(place.getServiceId()).isEmpty())
                     .sorted(Comparator.comparing(
                                     (DataPlace place) -> place.getMeta().getVersion())
@@ -104,7 +106,7 @@ final class PlaceReconciler implements ControlLoop {
             }
         }
         places.values().stream()
-                .filter(place -> !place.equals(state.dataPlaces().get(place.getId())))
+                .filter(place -> !DataPlaces.stored(state, place.getId()).equals(Optional.of(place)))
                 .forEach(changes::createOrUpdate);
         DataMount.of(state, service, 1).stream()
                 .filter(data -> data.owner(service.getSpec()).isEmpty())
