@@ -239,6 +239,7 @@ final class DataSimulation {
             return;
         }
         shop.removeStack();
+        shop.hasDeleted = true;
         pass(12);
         for (var volume : List.of(VOLUME, SimulatedDisks.LOGS)) {
             home.get().disk.remove(volume);

@@ -27,6 +27,9 @@ final class SimulatedShop {
     String image;
     Map<String, String> policy = Map.of(VolumeLabels.BACKUP.key(), "* * * * *", VolumeLabels.STANDBY.key(), "10s");
 
+    /** The user has deleted the database's volumes, and accepts that it starts empty. */
+    boolean hasDeleted;
+
     SimulatedShop(Simulation simulation, Control control, SimulatedDisks disks, String image, boolean withLogs) {
         this.simulation = simulation;
         this.control = control;
@@ -43,6 +46,9 @@ final class SimulatedShop {
         var database = StorageCluster.mounting(Specs.image(Specs.replicated(databaseName(), 1), image), VOLUME, policy);
         if (withLogs) {
             StorageCluster.mounting(database, SimulatedDisks.LOGS, Map.of("com.docker.stack.namespace", "shop"));
+        }
+        if (hasDeleted) {
+            Specs.labelled(database, "muster.accept", VOLUME + "," + SimulatedDisks.LOGS);
         }
         Specs.addPreStart(database).setImage("migrate").addCommand("check");
         var app = Specs.labelled(
