@@ -18,6 +18,7 @@ import dev.muster.worker.agent.NetworkFactory;
 import dev.muster.worker.check.NodeChecks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.StandaloneParts;
+import dev.muster.worker.container.Standalones;
 import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.device.CdiDirectories;
 import dev.muster.worker.event.HostEvents;
@@ -43,6 +44,7 @@ import dev.muster.worker.task.CpuGate;
 import dev.muster.worker.task.NodeFacts;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.StartTimes;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskDirectories;
 import dev.muster.worker.task.TaskNetworks;
 import dev.muster.worker.volume.LocalVolumes;
@@ -56,6 +58,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
@@ -256,5 +259,15 @@ record NodeParts(NodeServices services, RestartableContainers restartable, LogSp
                 records,
                 () -> agent.get().needNetwork(),
                 () -> !agent.get().managers().isEmpty());
+    }
+
+    /** Stops all containers at the same time, while the node hands over its floating addresses and drains its routes. */
+    static void stopContainers(NodeServices services, Standalones standalones, TaskControllers tasks) {
+        try (var beside = Executors.newVirtualThreadPerTaskExecutor()) {
+            beside.execute(services.addresses()::release);
+            beside.execute(services.proxy()::drain);
+            beside.execute(standalones::stopWithHost);
+            tasks.stopContainers();
+        }
     }
 }

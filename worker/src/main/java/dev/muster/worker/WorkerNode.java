@@ -55,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -370,12 +369,7 @@ public final class WorkerNode implements AutoCloseable {
     /** For a host shutdown: ends the session, then stops each container as its service specifies. */
     public synchronized void stopContainers() {
         agent.close();
-        try (var beside = Executors.newVirtualThreadPerTaskExecutor()) {
-            beside.execute(services.addresses()::release);
-            beside.execute(services.proxy()::drain);
-            beside.execute(standalones::stopWithHost);
-            agent.controllers().stopContainers();
-        }
+        NodeParts.stopContainers(services, standalones, agent.controllers());
     }
 
     /** Containers keep running with their networks, names and logs. */

@@ -79,6 +79,11 @@ public record AssignedTask(
                         defaultLogDriver);
     }
 
+    /** Whether its anonymous volumes belong to its service. */
+    boolean keepsVolumes() {
+        return !task.getKeepsVolumesOf().isEmpty();
+    }
+
     boolean isGuarded() {
         return task.hasLease() || revision.filter(FailoverLabel::guards).isPresent();
     }

@@ -1,7 +1,13 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerSpec;
+import dev.muster.api.Explained;
+import dev.muster.api.Timestamps;
+import dev.muster.worker.health.HealthCheck;
+import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +35,28 @@ final class CurrentHealthWatch {
         return probes.isEmpty() ? "" : probes.getLast().inShort();
     }
 
-    void begin(HealthWatch next) {
-        watch = next;
+    /** Goes on from what the task's status says. Does nothing without a health check, or if it runs already. */
+    void begin(NodeServices node, TaskProgress progress, ContainerSpec spec) {
+        var check = HealthCheck.of(spec.getHealthcheck());
+        if (check.isEmpty() || active().isPresent()) {
+            return;
+        }
+        var status = progress.status();
+        var known = HealthState.of(status, check.get());
+        var since = Duration.between(
+                Timestamps.instant(status.getTimestamp()), node.clock().instant());
+        progress.healthChanged(known.phase(), Explained.of(status).subject());
+        watch = node.health()
+                .watch(
+                        check.get(),
+                        since.isNegative() ? Duration.ZERO : since,
+                        known,
+                        new HeldContainer(node, progress.assigned().id(), spec),
+                        state -> {
+                            new ContainerEvents(node.events(), progress.assigned()).health(state);
+                            progress.healthChanged(state.phase(), lastInShort());
+                        })
+                .whenUnknown(why -> progress.remark(remarks -> remarks.withUnknownHealth(why)));
     }
 
     void end() {

@@ -32,7 +32,7 @@ record KeptMounts(NodeServices node, AssignedTask assigned) {
 
     private ContainerSpec takeOver(ContainerSpec spec, String taskId) {
         var task = assigned.task();
-        if (task.getKeepsVolumesOf().isEmpty()) {
+        if (!assigned.keepsVolumes()) {
             return spec;
         }
         var kept = new ArrayList<FoundMount>();
@@ -55,7 +55,7 @@ record KeptMounts(NodeServices node, AssignedTask assigned) {
     }
 
     private ContainerSpec with(ContainerSpec spec, List<FoundMount> kept) {
-        if (kept.isEmpty() || assigned.task().getKeepsVolumesOf().isEmpty()) {
+        if (kept.isEmpty() || !assigned.keepsVolumes()) {
             return spec;
         }
         return spec.toBuilder()

@@ -151,6 +151,10 @@ final class Preparation {
         return !heldPorts.isEmpty() || fillsLater;
     }
 
+    boolean keepsVolumes() {
+        return assigned.keepsVolumes();
+    }
+
     List<FoundMount> found() {
         return found;
     }

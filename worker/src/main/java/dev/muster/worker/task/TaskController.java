@@ -6,13 +6,10 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.api.Timestamps;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
-import dev.muster.worker.health.HealthCheck;
-import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.journal.JournalFailure;
@@ -47,6 +44,7 @@ final class TaskController {
     private final TaskHooks hooks;
     private final ExitWatch exitWatch;
     private final PortWatch portWatch;
+    private final MountNotes mountNotes;
     private final LastFailure lastFailure;
     private final Thread thread;
 
@@ -74,6 +72,7 @@ final class TaskController {
         this.spec = assigned.container();
         this.exitWatch = new ExitWatch(node.runtime(), containerId, progress::ended);
         this.portWatch = new PortWatch(node, progress);
+        this.mountNotes = new MountNotes(node, progress);
         this.thread = Thread.ofVirtual().name("task-" + taskId).unstarted(this::run);
     }
 
@@ -237,15 +236,13 @@ final class TaskController {
             progress.ended(Optional.empty());
         }
         new TaskMounts(node).requireData(assigned().task(), true);
-        var next = hooks.next();
-        var preparation = new Preparation(node, next);
+        var preparation = new Preparation(node, hooks.next());
         if (!hooks.beforePreparation() || !progress.whilePlanned(new TaskStep.Prepare(), preparation::gather)) {
             return;
         }
         var prepared = preparation.create();
         spec = prepared.spec();
-        progress.looked(
-                preparation.found(), List.of(), !next.task().getKeepsVolumesOf().isEmpty());
+        mountNotes.prepared(preparation);
         progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
         hooks.prepared();
         events().publish("create");
@@ -272,28 +269,15 @@ final class TaskController {
             return;
         }
         exitWatch.start();
-        watchHealth();
-        noteVolumes();
+        healthWatch.begin(node, progress, spec);
+        mountNotes.started(spec);
         node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
         portWatch.start(spec);
     }
 
-    private void noteVolumes() {
-        progress.remark(remarks -> remarks.withVolumes(
-                TaskMounts.hiddenByImage(assigned().container(), spec), TaskMounts.anonymous(spec)));
-    }
-
     private void remark() throws InterruptedException {
         var before = progress.status();
-        if (progress.looksAgain()) {
-            var task = assigned();
-            spec = new KeptMounts(node, task).forExisting(spec);
-            progress.looked(
-                    new FoundMounts(node, task).look(spec),
-                    TaskMounts.anonymous(spec),
-                    !task.task().getKeepsVolumesOf().isEmpty());
-            noteVolumes();
-        }
+        spec = mountNotes.review(spec);
         if (!progress.remarks().addTo(progress.status()).equals(before)) {
             report(progress.status());
         }
@@ -346,29 +330,6 @@ final class TaskController {
         }
         progress.moved(next);
         listener.reported(progress.assigned(), next);
-    }
-
-    private void watchHealth() {
-        var check = HealthCheck.of(spec.getHealthcheck());
-        if (check.isEmpty() || health().isPresent()) {
-            return;
-        }
-        var status = progress.status();
-        var known = HealthState.of(status, check.get());
-        var since = Duration.between(
-                Timestamps.instant(status.getTimestamp()), node.clock().instant());
-        progress.healthChanged(known.phase(), Explained.of(status).subject());
-        healthWatch.begin(node.health()
-                .watch(
-                        check.get(),
-                        since.isNegative() ? Duration.ZERO : since,
-                        known,
-                        new HeldContainer(node, taskId, spec),
-                        state -> {
-                            events().health(state);
-                            progress.healthChanged(state.phase(), healthWatch.lastInShort());
-                        })
-                .whenUnknown(why -> progress.remark(remarks -> remarks.withUnknownHealth(why))));
     }
 
     private ContainerEvents events() {

@@ -70,8 +70,7 @@ final class TaskProgress {
             if (erasing) {
                 return false;
             }
-            looksAgain |= assigned.task().getKeepsVolumesOf().isEmpty()
-                    && !next.task().getKeepsVolumesOf().isEmpty();
+            looksAgain |= !assigned.keepsVolumes() && next.keepsVolumes();
             assigned = next;
             withdrawn = false;
             woken();
@@ -192,7 +191,7 @@ final class TaskProgress {
     /** @param keeping whether the look was for an assignment that keeps volumes */
     void looked(List<FoundMount> found, List<String> anonymous, boolean keeping) {
         update(() -> {
-            looksAgain = !keeping && !assigned.task().getKeepsVolumesOf().isEmpty();
+            looksAgain = !keeping && assigned.keepsVolumes();
             var next = status.getContainer().toBuilder().clearFoundMounts().addAllFoundMounts(found);
             if (next.getAnonymousVolumesCount() > 0) {
                 next.clearAnonymousVolumes().addAllAnonymousVolumes(anonymous);

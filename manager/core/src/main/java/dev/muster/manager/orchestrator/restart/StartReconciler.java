@@ -17,7 +17,7 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.volume.Fences;
-import dev.muster.manager.service.volume.LateData;
+import dev.muster.manager.service.volume.LateWrites;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.service.volume.VolumeHolder;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Unless the service uses start-first, all other tasks that are leaving the slot must have
  * stopped too; there may be several after a series of updates and lost nodes. A task counts as stopped if no report of
  * it can be expected any more. It is waited for during its grace period and a margin, and without a limit
- * if it is a {@link VolumeHolder}. A task that is on the wrong node because of {@link LateData} is replaced. Looks at waiting tasks only,
+ * if it is a {@link VolumeHolder}. A task that is on the wrong node because of {@link LateWrites} is replaced. Looks at waiting tasks only,
  * whatever was touched.
  */
 public final class StartReconciler implements ControlLoop {
@@ -102,7 +102,7 @@ public final class StartReconciler implements ControlLoop {
                         new ChangeSetBuilder(now, name()).update(waiting.get()).build());
                 continue;
             }
-            if (LateData.isElsewhere(state, task)) {
+            if (LateWrites.isElsewhere(state, task)) {
                 if (!task.getReplaceRequested()) {
                     changeSets.add(new ChangeSetBuilder(now, name())
                             .update(Fences.leaving(task))
@@ -110,7 +110,7 @@ public final class StartReconciler implements ControlLoop {
                 }
                 continue;
             }
-            if (LateData.awaitsRecord(state, task)
+            if (LateWrites.awaitsRecord(state, task)
                     || VolumeHolder.against(state, task, task.getNodeId()).isPresent()
                     || Leases.blocker(state, task).isPresent()) {
                 continue;

@@ -13,8 +13,8 @@ import java.util.Optional;
  * A program may write only when it stops, so its successor may have been placed on another node while the volume was still
  * empty. That one must not start. Pure.
  */
-public final class LateData {
-    private LateData() {}
+public final class LateWrites {
+    private LateWrites() {}
 
     /** Whether the slot's last task has left files on another node, which are about to get their record. */
     public static boolean awaitsRecord(ClusterState state, Task task) {
