@@ -80,7 +80,8 @@
   button = "Remove",
   fields = view.actions().fields(),
   content = @`
-    <p>Its tasks start elsewhere, unless they have data there. The data in its volumes stays on its disk. To come back, it has to join again.</p>
+    <p>Its tasks start elsewhere, unless they have data there. The data in its volumes stays on its disk.
+        To come back, it has to join again.</p>
     @for(var warning : view.leaving().getRemovalList())
       <p><strong>${warning}</strong></p>
     @endfor
