@@ -235,7 +235,7 @@ public final class ClusterState {
     public Optional<ClusterLogin> loginFor(String image) {
         return logins().isEmpty()
                 ? Optional.empty()
-                : RegistryNames.ofImage(image).map(logins()::get);
+                : RegistryNames.ofImage(image).map(name -> logins().get(name));
     }
 
     public SortedMap<String, Volume> volumes() {

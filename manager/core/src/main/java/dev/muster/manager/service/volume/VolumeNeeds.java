@@ -39,7 +39,7 @@ public final class VolumeNeeds {
     private final ClusterState state;
     private final Node node;
     private final Map<String, List<Use>> byName = new HashMap<>();
-    private final Map<Pattern, Use> bySlot = new IdentityHashMap<>();
+    private final IdentityHashMap<Pattern, Use> bySlot = new IdentityHashMap<>();
 
     /** @param current false if only a rollback would bring the mount back */
     private record Use(String service, boolean current) {}

@@ -66,7 +66,7 @@ final class PlaceReconciler implements ControlLoop {
         if (removals && state.objects(Kind.KIND_DATA_PLACE).size() > MAX_OF_REMOVED_SERVICES) {
             DataPlaces.all(state)
                     .filter(place -> state.service(place.getServiceId()).isEmpty())
-                    .sorted(Comparator.comparing(
+                    .sorted(Comparator.comparingLong(
                                     (DataPlace place) -> place.getMeta().getVersion())
                             .reversed())
                     .skip(MAX_OF_REMOVED_SERVICES)
