@@ -1,8 +1,10 @@
 package dev.muster.manager.storage;
 
+import dev.muster.api.DataPlace;
 import dev.muster.api.LeavingWarnings;
 import dev.muster.api.Node;
 import dev.muster.api.volume.DataCheck;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.DivergedCopies;
 import dev.muster.manager.service.volume.VolumeAdvice;
 import dev.muster.manager.service.volume.VolumeOwner;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -53,7 +56,23 @@ public final class LeavingNode {
                 warnings.addDrain(text);
             }
         });
+        directories(state, id).ifPresent(text -> warnings.addRemoval(text).addDrain(text));
         return warnings.build();
+    }
+
+    /** The data outside local volumes that keeps tasks on the node. */
+    private static Optional<String> directories(ClusterState state, String nodeId) {
+        var places = DataPlaces.all(state)
+                .filter(place -> place.getNodeId().equals(nodeId) && DataPlaces.binds(state, place))
+                .limit(MAX_NAMES)
+                .toList();
+        if (places.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Without " + NodeName.of(state, nodeId) + ", tasks wait for their data in "
+                + places.stream().map(DataPlace::getName).distinct().collect(Collectors.joining(", "))
+                + ". To start them on another node, copy the files there, and run: muster volume forget "
+                + places.stream().map(DataPlaces::reference).collect(Collectors.joining(" ")));
     }
 
     private static String text(ClusterState state, String nodeId, Outcome outcome, List<String> volumes) {

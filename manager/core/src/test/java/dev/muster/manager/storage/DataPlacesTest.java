@@ -23,6 +23,7 @@ import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -129,6 +130,19 @@ class DataPlacesTest {
         forget(kind.data());
         run(kind);
         assertThat(running()).hasSize(1);
+    }
+
+    @Test
+    void aDrainNamesTheDirectoriesForWhichTasksWait() {
+        var home = deploy(Storage.LOCAL_DIRECTORY);
+        Supplier<List<String>> said = () -> LeavingNode.warnings(
+                        cluster.state(), cluster.state().node(home).orElseThrow())
+                .getDrainList();
+
+        assertThat(said.get()).singleElement().asString().endsWith("muster volume forget /srv/db@db");
+
+        forget("/srv/db@db");
+        assertThat(said.get()).isEmpty();
     }
 
     @Test

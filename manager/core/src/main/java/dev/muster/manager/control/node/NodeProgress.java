@@ -183,7 +183,7 @@ final class NodeProgress {
                 if (SlotTasks.isPlaceless(next) && BOUND.contains(why.code())) {
                     warnings.add(slot + " does not run until " + name + " is active again"
                             + (why.is(Code.VOLUME_ELSEWHERE)
-                                    ? ", because its volume " + why.subject() + " is there."
+                                    ? ", because its data in " + why.subject() + " is there."
                                     : ": " + Cause.of(why).brief() + "."));
                     minority(service.orElseThrow());
                 } else {

@@ -136,16 +136,25 @@ public final class DataPlaces {
         return List.copyOf(kept.values());
     }
 
-    /** The data that keeps the slot on one host. With the label for failovers, a user has said that all hosts share it. */
+    /** The data that keeps the slot on one host. */
     public static Optional<DataPlace> local(ClusterState state, Service service, long slot) {
-        if (FailoverLabel.LABEL.isIn(service.getSpec())) {
-            return Optional.empty();
-        }
+        return allLocal(state, service, slot).findFirst().or(() -> unrecorded(state, service));
+    }
+
+    /** Whether a slot of an existing service would wait for the node of this record. */
+    public static boolean binds(ClusterState state, DataPlace place) {
+        var owner = VolumeOwner.parse(place.getOwner());
+        return state.serviceNamed(owner.service()).stream()
+                .flatMap(service -> allLocal(state, service, owner.isSole() ? 1 : Long.parseLong(owner.slot())))
+                .anyMatch(one -> one.getId().equals(place.getId()));
+    }
+
+    /** With the label for failovers, a user has said that all hosts share the data. */
+    private static Stream<DataPlace> allLocal(ClusterState state, Service service, long slot) {
         return DataMount.of(state, service, slot).stream()
+                .filter(_ -> !FailoverLabel.LABEL.isIn(service.getSpec()))
                 .flatMap(data -> of(state, service, data).stream())
-                .filter(place -> !place.getFound().getShared())
-                .findFirst()
-                .or(() -> unrecorded(state, service));
+                .filter(place -> !place.getFound().getShared());
     }
 
     /** A kept volume that the service does not name yet. Once it does, the rules for local volumes apply. */

@@ -75,7 +75,7 @@ class NodeProgressTest {
             assertThat(cluster.state().tasksByNode(node).values()).noneMatch(TaskStates::holds);
             assertThat(progress(node).getWarningsList())
                     .containsExactly("db." + slot + " does not run until " + node
-                            + " is active again, because its volume db-" + slot + " is there.");
+                            + " is active again, because its data in db-" + slot + " is there.");
             cluster.nodeState(node, NodeState.NODE_DOWN);
             quorum.activate(node);
             cluster.run(MINUTE);

@@ -107,7 +107,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                         ? List.of()
                         : List.of(link("See what it waits for", "/services/" + subject));
             case VOLUME_HELD, VOLUME_ELSEWHERE, WRONG_DATA ->
-                subject.isEmpty() ? List.of() : volume(state, subject, cause);
+                subject.isEmpty() || subject.startsWith("/") ? List.of() : volume(state, subject, cause);
             default -> List.of();
         };
     }
