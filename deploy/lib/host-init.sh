@@ -66,6 +66,8 @@ own_builder_files() {
 
 share_root() {
     fresh_run
+    # For tasks that report to a test. Muster takes no bind mount of a path in /run for a service's data.
+    ln -s "${dir%/hosts/*}" /run/cluster
     fresh_sys
     if [ -n "${MUSTER_PACKAGE:-}" ]; then install_package "$MUSTER_PACKAGE"; fi
     own_file "$dir/resolv.conf" /etc/resolv.conf

@@ -63,6 +63,18 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
                 .toList();
     }
 
+    /** The task that should run for a service with one replica. Fails while it has no container. */
+    JsonNode runningTask(String service) {
+        return tasks(service).stream()
+                .filter(task -> task.path("DesiredState").asText().equals("running")
+                        && task.at("/Status/State").asText().equals("running"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(service + " has no running task: "
+                        + tasks(service).stream()
+                                .map(task -> task.path("Status"))
+                                .toList()));
+    }
+
     /** The slots that the service should fill. */
     List<Integer> slots(Service service) {
         return tasks(service).stream()
