@@ -50,6 +50,7 @@ class UpgradeFromReleaseIT {
     private final SwarmView swarm;
     private final ReleasedCluster shop;
     private final UpgradedVolumes volumes;
+    private final UpgradedSingleTasks singles;
     private String oldVersion;
     private String newVersion;
 
@@ -58,12 +59,14 @@ class UpgradeFromReleaseIT {
         this.swarm = new SwarmView(cluster);
         this.shop = new ReleasedCluster(cluster);
         this.volumes = new UpgradedVolumes(cluster);
+        this.singles = new UpgradedSingleTasks(cluster);
     }
 
     @Test
     @Order(1)
     void theReleaseRunsAStack() throws IOException {
         oldVersion = shop.install();
+        singles.create();
         volumes.beginCopyAndMove();
     }
 
@@ -123,6 +126,8 @@ class UpgradeFromReleaseIT {
 
         shop.keepsWorkingDuring(this::upgrade);
 
+        singles.assertNotReplaced();
+
         assertThat(heartbeat()).isEqualTo(USUAL_HEARTBEAT);
         assertThat(shop.onEachHost("dpkg-query --show --showformat '${Version}' muster"))
                 .containsOnly(newVersion);
@@ -169,6 +174,14 @@ class UpgradeFromReleaseIT {
         volumes.bootWithoutDiskAndMountIt();
 
         Eventually.within(SOON, () -> shop.assertStored(shop.rows()));
+    }
+
+    @Test
+    @Order(8)
+    void aSingleTaskFindsItsFilesInItsImagesVolumeAndOnItsHost() {
+        singles.assertNotReplaced();
+
+        singles.restartWhileTheirHostIsPaused();
     }
 
     /** Returns while the command waits for the raised heartbeat to take effect. Its process id is in the file "pid". */

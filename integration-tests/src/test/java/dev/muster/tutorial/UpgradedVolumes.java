@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** The volumes of a {@link ReleasedCluster}, both on node-3: the database's has a standby copy, and another is moving. */
 record UpgradedVolumes(TestCluster cluster) {
@@ -16,10 +17,10 @@ record UpgradedVolumes(TestCluster cluster) {
     private static final int OTHER = 2;
     private static final String VOLUMES = "/var/lib/muster/volumes";
 
-    /** Writes each line to its volume first, and then outside the cluster. */
+    /** Writes each line to its volume first, and then outside the cluster: through /run, which keeps no task on its host. */
     private static final String CREATE = """
         muster service create -q --name notes --constraint node.labels.data==yes --stop-signal SIGKILL \\
-            --mount source=notes,target=/data --mount type=bind,source=OUTSIDE,target=/out nginx:alpine \\
+            --mount source=notes,target=/data --mount type=bind,source=/run/notes,target=/out nginx:alpine \\
             sh -c 'while line=$HOSTNAME-$((n += 1)); echo $line >>/data/lines; do echo $line >>/out/lines; sleep 1; done'
         """;
 
@@ -31,11 +32,11 @@ record UpgradedVolumes(TestCluster cluster) {
         """;
 
     void beginCopyAndMove() throws IOException {
-        cluster.type(
-                        1,
-                        CREATE.replace(
-                                "OUTSIDE", Files.createDirectories(outside()).toString()))
-                .ok();
+        for (int host : List.of(HOME, OTHER)) {
+            cluster.type(host, "ln -s " + Files.createDirectories(outside()) + " /run/notes")
+                    .ok();
+        }
+        cluster.type(1, CREATE).ok();
         Files.writeString(cluster.file(OTHER, "/usr/local/bin/rsync"), SLOW_RSYNC);
         cluster.type(OTHER, "chmod +x /usr/local/bin/rsync && touch /run/slow").ok();
         cluster.type(1, "muster node update --label-add data=yes node-2").ok();
