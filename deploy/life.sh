@@ -4,10 +4,12 @@
 # neighbours, ports, data and secrets, and what Muster says must be true. At the end nothing may be left. A database
 # under numbered writes is renamed, moved, restored and promoted meanwhile, and meets old, missing and read-only disks.
 # It fails over when its host loses power or is isolated, and only then. It may lose only what a command or a failover has said.
-#   life.sh [--seed N] [--events N] [--ledger] [--small] [--no-build]
+#   life.sh [--seed N] [--events N] [--ledger [--no-labels]] [--small] [--no-build]
 #   --seed N     default: random. The same seed gives the same events, but not the same timing
 #   --events N   default: 50. An event takes about 15 seconds, and one of the database about 30
 #   --ledger     only the database and its events, which are quicker to check
+#   --no-labels  instead, four databases with no muster. label: on a named volume, an image's VOLUME, a local and a shared
+#                bind mount. They meet careless commands and faults, and may lose no acknowledged write
 #   --small      each host has 1 GB and half a core. Nothing restarts a daemon that is killed for its memory
 #   --no-build   use the classes of the last build
 # Prints "right: seed N", or the ends of the daemons' logs, "WRONG: seed N" with the broken promise and the events, and
@@ -29,7 +31,7 @@ while [ $# -gt 0 ]; do
     case $1 in
     --seed) number --seed "${2:-}"; seed=$2; shift ;;
     --events) number --events "${2:-}"; events=$2; shift ;;
-    --ledger | --small) options+=("$1") ;;
+    --ledger | --no-labels | --small) options+=("$1") ;;
     --no-build) build=no ;;
     *) usage ;;
     esac

@@ -100,7 +100,7 @@ plan_group() {
     package)
         echo "prepare package build_package"
         echo "machine package.quickstart with_package test_quickstart"
-        echo "alone package.life with_package junit integration-tests cluster life[.].*IT"
+        echo "alone package.life with_package junit integration-tests cluster life[.](Life|SmallHosts)IT"
         echo "alone package.second-build test_second_build"
         ;;
     esac

@@ -12,7 +12,7 @@ public record HostDirectories(TestCluster cluster) {
         mkdir -p $files $point
         printf '#!/bin/sh\\nexec /usr/lib/openssh/sftp-server\\n' >/run/sftp
         setsid sshfs server:$files $point -o 'ssh_command=sh /run/sftp,allow_other,sshfs_sync' \\
-            -o dir_cache=no,attr_timeout=0,entry_timeout=0,negative_timeout=0
+            -o dir_cache=no,attr_timeout=0,entry_timeout=0,negative_timeout=0,$options
         """;
 
     /** Where the hosts have the network file system. */
@@ -46,7 +46,20 @@ public record HostDirectories(TestCluster cluster) {
     }
 
     public void mountShared(int host) {
-        cluster.on(host, "env", "files=" + sharedFiles(), "point=" + shared(), "sh", "-ec", MOUNT_SHARED)
+        mountShared(host, "rw");
+    }
+
+    /** With more options of sshfs. New files belong to root, unless {@code uid=} gives all of them to another user. */
+    public void mountShared(int host, String options) {
+        cluster.on(
+                        host,
+                        "env",
+                        "files=" + sharedFiles(),
+                        "point=" + shared(),
+                        "options=" + options,
+                        "sh",
+                        "-ec",
+                        MOUNT_SHARED)
                 .ok();
     }
 

@@ -1,6 +1,5 @@
 package dev.muster.life;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.BackupServer;
 import dev.muster.cluster.Run;

@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Runs one life on a new cluster of three managers and a worker, and checks the promises. Not thread-safe. */
 final class Life {
@@ -86,7 +87,7 @@ final class Life {
 
     /** A life with all services and events. */
     void run(int count) {
-        live("", count, () -> {
+        live("", count, ledger::counts, () -> {
             try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
                 Gpus.install(cluster);
                 openDashboard();
@@ -111,7 +112,7 @@ final class Life {
 
     /** A life of the ledger alone. */
     void runLedger(int count) {
-        live(" --ledger", count, () -> {
+        live(" --ledger", count, ledger::counts, () -> {
             alerts.turnOn();
             ledger.create();
             ledgerEvents.settle();
@@ -124,8 +125,20 @@ final class Life {
         });
     }
 
+    /** A life of databases without labels. */
+    void runPlainLedgers(int count) {
+        var ledgers = new PlainLedgers(this);
+        live(" --ledger --no-labels", count, ledgers::counts, () -> {
+            var events = new CarelessEvents(this, ledgers, new SplittableRandom(seed));
+            events.createAll();
+            for (int number = 1; number <= count; number++) {
+                events.next(number);
+            }
+        });
+    }
+
     /** Throws at the first broken promise, with the seed and the events so far. */
-    private void live(String options, int count, Runnable events) {
+    private void live(String options, int count, Supplier<String> counts, Runnable events) {
         String origin = "seed %1$d (deploy/life.sh%3$s --seed %1$d --events %2$d)".formatted(seed, count, options);
         progress.accept(origin);
         try (backups;
@@ -134,7 +147,7 @@ final class Life {
             freezes.start();
             disks.create();
             events.run();
-            progress.accept("the ledger: " + ledger.counts());
+            progress.accept("the ledger: " + counts.get());
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     origin + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
@@ -310,7 +323,7 @@ final class Life {
         return resumes;
     }
 
-    private void checkLogs() {
+    void checkLogs() {
         cluster.requireCleanLogs();
         cluster.daemonLogs().forEach((host, log) -> {
             var fresh = log.after(checkedLogLines.getOrDefault(host, 0));

@@ -4,7 +4,7 @@ import dev.muster.cluster.TestCluster;
 import java.util.List;
 import java.util.Locale;
 
-/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS [--ledger] [--small]}. Exits with 1 if a promise is broken. */
+/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS [--ledger [--no-labels]] [--small]}. Exits with 1 if a promise is broken. */
 public final class LifeMain {
     private LifeMain() {}
 
@@ -23,7 +23,9 @@ public final class LifeMain {
                     seed,
                     System::nanoTime,
                     line -> System.err.printf(Locale.ROOT, "[%4.0f s] %s%n", (System.nanoTime() - start) / 1e9, line));
-            if (options.contains("--ledger")) {
+            if (options.contains("--no-labels")) {
+                life.runPlainLedgers(events);
+            } else if (options.contains("--ledger")) {
                 life.runLedger(events);
             } else {
                 life.run(events);

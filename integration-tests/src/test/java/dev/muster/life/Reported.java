@@ -75,6 +75,14 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
                                 .toList()));
     }
 
+    /** What a refused command must leave as it is. */
+    List<JsonNode> specsAndTask(String service) {
+        return List.of(
+                service(service).path("Spec"),
+                service(service).path("PreviousSpec"),
+                runningTask(service).path("ID"));
+    }
+
     /** The slots that the service should fill. */
     List<Integer> slots(Service service) {
         return tasks(service).stream()
@@ -90,11 +98,22 @@ record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
         return task.at("/Status/ContainerStatus/ContainerID").asText();
     }
 
+    int host(JsonNode task) {
+        return nodes.valueStream()
+                .filter(node -> node.path("ID").equals(task.path("NodeID")))
+                .map(Reported::number)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int number(JsonNode node) {
+        return Integer.parseInt(node.at("/Description/Hostname").asText().replace("node-", ""));
+    }
+
     int leader() {
         return nodes.valueStream()
                 .filter(node -> node.at("/ManagerStatus/Leader").asBoolean())
-                .map(node -> Integer.valueOf(
-                        node.at("/Description/Hostname").asText().replace("node-", "")))
+                .map(Reported::number)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no leader"));
     }
