@@ -214,6 +214,30 @@ class DataPlacesTest {
     }
 
     @Test
+    void aWriterOnSharedStorageMovesAgainWithinAnHourAndWhileManyNodesAreDown() {
+        var leased = new FailoverCluster(1, 3);
+        var spec = Specs.replicated("db", 1);
+        Specs.addVolume(spec, DIRECTORY, "/data").setType(Mount.Type.BIND);
+        leased.deploy(spec);
+        leased.state().nodes().keySet().stream()
+                .skip(1)
+                .forEach(id -> leased.simulation.availability(id, Availability.AVAILABILITY_ACTIVE));
+
+        for (int loss = 1; loss <= 2; loss++) {
+            var told = leased.cluster.task("db").toBuilder();
+            told.getStatusBuilder().getContainerBuilder().addFoundMounts(Storage.SHARED_DIRECTORY.found());
+            leased.simulation.replace(told.build());
+            leased.run(30);
+
+            leased.lose(told.getNodeId(), false);
+            leased.run(300);
+
+            assertThat(leased.cluster.task("db").getNodeId()).isNotIn("", told.getNodeId());
+            assertThat(leased.cluster.task("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+        }
+    }
+
+    @Test
     void severalWritersAreNotWaitedFor() {
         var kind = Storage.SHARED_DIRECTORY;
         var home = deploy(kind, Specs.labelled(kind.spec("db", 1), "muster.writers", "several"));

@@ -176,8 +176,7 @@ public final class Failovers {
                     ? Optional.of(new Destinations(state).explain(alone(state, task), List.of(), home))
                     : anonymousData(writers)
                             .or(() -> sharedClusterVolume(task))
-                            .or(() -> limits.tooSoon(service, task.getSlot()))
-                            .or(() -> limits.widerFailure(home))
+                            .or(() -> limitOfLabel(service, task))
                             .or(() -> unprepared(writers, home, standby));
         }
         var beginsAt = underWay ? Optional.<Instant>empty() : limits.beginning(home);
@@ -198,6 +197,13 @@ public final class Failovers {
                 false,
                 beginsAt,
                 underWay);
+    }
+
+    /** Without the label, the lease only stands for the proof that the task has stopped: it then moves like any other task. */
+    private Optional<String> limitOfLabel(Service service, Task task) {
+        return FailoverLabel.LABEL.isIn(service.getSpec())
+                ? limits.tooSoon(service, task.getSlot()).or(() -> limits.widerFailure(task.getNodeId()))
+                : Optional.empty();
     }
 
     private FailoverPlan withVolumes(Service service, long slot, String name, String home) {
