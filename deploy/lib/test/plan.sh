@@ -3,7 +3,7 @@
 # Needs $tree; sourced after build.sh.
 
 # The longer ones come first, so that the lanes end together.
-groups=(failover storage recipes partial dashboard guide managers containers routes stacks install migration clients faults copies upgrade networks raft newest vpn life overload package)
+groups=(failover storage data recipes partial dashboard guide managers containers routes stacks install migration clients faults copies upgrade networks raft newest vpn life overload package)
 
 # The stages in their order, each with its number of lanes:
 #   build, prepare   make what the tests need
