@@ -32,7 +32,7 @@ enum Kind {
     }
 
     boolean writesThere() {
-        return this != READONLY && this != SOCKET && this != UNCHANGED;
+        return !List.of(NONE, READONLY, SOCKET, TMPFS, UNCHANGED).contains(this);
     }
 
     /** Muster's service commands make the same calls as Docker's, and take much longer to start, so the controls omit them. */
