@@ -8,6 +8,7 @@ import dev.muster.cluster.HostDirectories;
 import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.SwarmView;
+import dev.muster.cluster.TaskView;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
@@ -144,7 +145,8 @@ class MountsIT {
     /** Returns the answers to the services' commands, by service. */
     private Map<String, Run> happen(String event) {
         return switch (event) {
-            case "create", "create again" -> commands.apply(AT_FIRST);
+            case "create" -> commands.apply(AT_FIRST);
+            case "create again" -> createAgain();
             case "update" -> commands.apply(all(Wanted::withOtherImage));
             case "roll back" -> commands.rollBack(all(Wanted::withOtherImage));
             case "update with start-first" ->
@@ -225,6 +227,22 @@ class MountsIT {
                         .ok();
             default -> throw new IllegalArgumentException(event);
         }
+    }
+
+    /** Those that start empty get host 2 again. The others have the choice, and must find their data. */
+    private Map<String, Run> createAgain() {
+        var empty = AT_FIRST.stream()
+                .filter(service -> cell("create again", service.kind()) == Outcome.EMPTY)
+                .toList();
+        availability(3, "pause");
+        var answers = new TreeMap<>(commands.apply(empty));
+        empty.forEach(service -> Eventually.within(
+                Duration.ofMinutes(2),
+                () -> assertThat(TaskView.running(cluster, service.name())).hasSize(1)));
+        availability(3, "active");
+        answers.putAll(commands.apply(
+                AT_FIRST.stream().filter(service -> !empty.contains(service)).toList()));
+        return answers;
     }
 
     private List<Wanted> all(UnaryOperator<Wanted> change) {

@@ -30,8 +30,11 @@ final class Scene implements AutoCloseable {
     /** A service's writer when it was last seen, and its log then. */
     private record Seen(Writer writer, List<String> log) {}
 
-    /** @param waiting why each task that should run does not */
-    private record Managed(JsonNode spec, List<String> waiting, int running) {}
+    /**
+     * @param waiting why each task that should run does not
+     * @param rejected whether a node has rejected one of its tasks
+     */
+    private record Managed(JsonNode spec, List<String> waiting, int running, boolean rejected) {}
 
     private final TestCluster cluster;
     private final Writers writers;
@@ -140,7 +143,8 @@ final class Scene implements AutoCloseable {
             var problems = new TreeMap<String, String>();
             outcomes.forEach((service, outcome) -> {
                 var its = all.getOrDefault(service.name(), List.of());
-                var now = managed.getOrDefault(service.name(), new Managed(MissingNode.getInstance(), List.of(), 0));
+                var now = managed.getOrDefault(
+                        service.name(), new Managed(MissingNode.getInstance(), List.of(), 0, false));
                 problem(service, outcome, its, now, replaces)
                         .ifPresent(text -> problems.put(
                                 service.name(),
@@ -176,7 +180,7 @@ final class Scene implements AutoCloseable {
                                 "has the files of another image"));
             case NONE -> Optional.empty();
             case WAITS ->
-                unless(now.waiting().stream().anyMatch(text -> !text.isEmpty()), "no reason")
+                unless(now.rejected() || now.waiting().stream().anyMatch(text -> !text.isEmpty()), "no reason")
                         .or(() -> unless(most <= 1, most + " ran together"));
             case TWO, ONE -> unless(its.stream().anyMatch(this::hasFiles), "lacks the files");
             case KEEPS, MOVES, EMPTY, SAME, REFUSED ->
@@ -229,19 +233,24 @@ final class Scene implements AutoCloseable {
 
     /** What the managers say, by service. */
     private Map<String, Managed> managed() {
-        var tasks = TaskView.api(cluster, "/tasks?filters={\"desired-state\":[\"running\",\"ready\"]}")
+        var tasks = TaskView.api(cluster, "/tasks")
                 .valueStream()
                 .collect(Collectors.groupingBy(task -> task.path("ServiceID").asText()));
         var all = new TreeMap<String, Managed>();
         for (var service : TaskView.api(cluster, "/services")) {
-            var its = tasks.getOrDefault(service.path("ID").asText(), List.of());
+            var history = tasks.getOrDefault(service.path("ID").asText(), List.of());
+            var its = history.stream()
+                    .filter(task -> task.path("DesiredState").asText().matches("running|ready"))
+                    .toList();
+            boolean rejected = history.stream()
+                    .anyMatch(task -> task.at("/Status/State").asText().equals("rejected"));
             var waiting = its.stream()
                     .filter(task -> !task.at("/Status/State").asText().equals("running"))
                     .map(task -> task.at("/Status/Err").asText())
                     .toList();
             all.put(
                     service.at("/Spec/Name").asText(),
-                    new Managed(service.path("Spec"), waiting, its.size() - waiting.size()));
+                    new Managed(service.path("Spec"), waiting, its.size() - waiting.size(), rejected));
         }
         return all;
     }
