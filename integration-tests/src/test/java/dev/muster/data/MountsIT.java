@@ -55,7 +55,7 @@ class MountsIT {
         end of the drain             keeps    keeps    keeps      keeps    same     keeps    keeps
         reboot                       keeps    keeps    keeps      keeps    keeps    keeps    keeps
         cut off                      waits    waits    waits      waits    moves    waits    waits
-        end of the cut               keeps    keeps    keeps      keeps    same     keeps    keeps
+        end of the cut               same     same     same       same     same     same     same
         power off, node rm           waits    waits    waits      waits    moves    waits    waits
         volume forget                empty    empty    empty      empty    same     empty    waits
         """;
@@ -207,6 +207,7 @@ class MountsIT {
                 cluster.host("start", 2);
             }
             case "cut off" -> {
+                scene.awaitLeases();
                 cluster.host("partition", 2);
                 scene.away(2, true);
             }
@@ -215,6 +216,7 @@ class MountsIT {
                 scene.away(0, false);
             }
             case "power off, node rm" -> {
+                scene.awaitLeases();
                 cluster.host("poweroff", 2);
                 scene.away(2, false);
                 Eventually.within(

@@ -108,6 +108,15 @@ final class Scene implements AutoCloseable {
                 .toList();
     }
 
+    /** A new task's lease takes some rounds to come into force, and no command shows when. Until then, it would wait. */
+    void awaitLeases() {
+        Eventually.within(
+                BOUND,
+                () -> assertThat(writers.all().values().stream().flatMap(List::stream))
+                        .filteredOn(writer -> writer.service().endsWith("_shared"))
+                        .allMatch(writer -> Collections.frequency(writer.log(), writer.task()) > 90));
+    }
+
     /** Waits until the host has no writer, and the managers want none that does not run. */
     void awaitNoneOn(int host) {
         Eventually.within(BOUND, () -> {
@@ -245,7 +254,9 @@ final class Scene implements AutoCloseable {
             boolean rejected = history.stream()
                     .anyMatch(task -> task.at("/Status/State").asText().equals("rejected"));
             var waiting = its.stream()
-                    .filter(task -> !task.at("/Status/State").asText().equals("running"))
+                    // A task on a node that is down is kept, and says why.
+                    .filter(task -> !task.at("/Status/State").asText().equals("running")
+                            || !task.at("/Status/Err").asText().isEmpty())
                     .map(task -> task.at("/Status/Err").asText())
                     .toList();
             all.put(
