@@ -13,7 +13,9 @@ import dev.muster.worker.mount.MountTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,9 @@ record FoundMounts(NodeServices node, AssignedTask assigned) {
             return Optional.of(FoundMount.newBuilder().setKeptVolume(mount.getSource()));
         }
         if (mount.getType() == Mount.Type.BIND) {
+            if (expected(mount).isEmpty() && isUnwrittenFile(mount)) {
+                return Optional.empty();
+            }
             return fileSystem(Path.of(mount.getSource()))
                     .map(found -> shared(found).setMountPoint(found.point().toString()));
         }
@@ -82,17 +87,39 @@ record FoundMounts(NodeServices node, AssignedTask assigned) {
         return fileSystem(volume.mountpoint()).map(FoundMounts::shared);
     }
 
+    /** Most single files are configuration that lacks {@code :ro}, so one is data only once it has changed under a task. */
+    private boolean isUnwrittenFile(Mount mount) throws InterruptedException {
+        var path = Path.of(mount.getSource());
+        var since = node.directories().madeAt(assigned.id()).orElse(Instant.MAX);
+        return ask(
+                path,
+                () -> Files.isRegularFile(path)
+                        && !((FileTime) Files.getAttribute(path, "unix:ctime"))
+                                .toInstant()
+                                .isAfter(since));
+    }
+
     private static FoundMount.Builder shared(MountTable.Mounted found) {
         return FoundMount.newBuilder().setShared(MountRules.isNetworkFileSystem(found.type()));
     }
 
     /** Empty for a socket, a pipe or a device, and for a path that is gone. */
     private static Optional<MountTable.Mounted> fileSystem(Path path) throws InterruptedException {
-        Supplier<Optional<MountTable.Mounted>> look = () -> {
-            try {
-                return Files.isDirectory(path) || Files.isRegularFile(path)
+        return ask(
+                path,
+                () -> Files.isDirectory(path) || Files.isRegularFile(path)
                         ? Optional.of(MountTable.around(path.toRealPath()))
-                        : Optional.empty();
+                        : Optional.empty());
+    }
+
+    private interface Question<T> {
+        T answer() throws IOException;
+    }
+
+    private static <T> T ask(Path path, Question<T> question) throws InterruptedException {
+        Supplier<T> look = () -> {
+            try {
+                return question.answer();
             } catch (IOException e) {
                 throw TaskFailure.temporary(Code.MOUNT_FAILED, path + " cannot be read: " + e.getMessage());
             }
@@ -124,7 +151,7 @@ record FoundMounts(NodeServices node, AssignedTask assigned) {
         return at(assigned.task().getExpectedMountsList(), mount);
     }
 
-    private static Optional<FoundMount> at(List<FoundMount> all, Mount mount) {
+    static Optional<FoundMount> at(List<FoundMount> all, Mount mount) {
         return all.stream()
                 .filter(one -> NestedMounts.same(one.getTarget(), mount.getTarget()))
                 .findFirst();

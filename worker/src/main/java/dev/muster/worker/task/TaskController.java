@@ -295,11 +295,13 @@ final class TaskController {
         progress.untilClosed(() -> end.set(teardown.stop(progress.stop().applied(spec))));
         freeHostPorts();
         progress.ended(Objects.requireNonNull(end.get()));
+        mountNotes.ended(spec);
         events().publish("stop");
     }
 
-    private void conclude(ContainerExit how) {
+    private void conclude(ContainerExit how) throws InterruptedException {
         healthWatch.end();
+        mountNotes.ended(spec);
         freeHostPorts();
         var now = node.clock().instant();
         var ended = TaskEnding.ended(progress.status(), how, progress.unhealthy(), now);

@@ -183,7 +183,11 @@ final class TaskProgress {
         });
     }
 
-    /** Whether the mounts of a running container need a look: another process has made it, or its volumes are now kept. */
+    void lookAgain() {
+        update(() -> looksAgain = true);
+    }
+
+    /** Whether the mounts of a running container need a look: another process has made it, its volumes are now kept, or a file has changed. */
     boolean looksAgain() {
         return lock.read(() -> looksAgain && container == Container.RUNNING);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Mount;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.container.MountRules;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.volume.VolumeRequest;
 import java.io.IOException;
@@ -79,9 +80,25 @@ class FoundMountsTest {
     }
 
     @Test
-    void aDirectoryAndAFileOfThisHostAreLocal() throws Exception {
+    void aDirectoryOfThisHostIsLocal() throws Exception {
         assertThat(check(task(bind(directory), local()))).containsExactly(local().build());
-        assertThat(check(task(bind(Files.createFile(directory.resolve("db")))))).containsExactly(local().build());
+    }
+
+    @Test
+    void aSingleFileIsDataOnceItHasChangedUnderATask() throws Exception {
+        var file = Files.createFile(directory.resolve("db"));
+        var task = task(bind(file));
+        assertThat(check(task)).isEmpty();
+        assertThat(check(task(bind(file), local()))).containsExactly(local().build());
+
+        lab.services.directories().keepSpec(task.id(), task.container());
+        assertThat(check(task)).isEmpty();
+
+        var madeAt = lab.services.directories().madeAt(task.id()).orElseThrow();
+        while (!Files.getLastModifiedTime(file).toInstant().isAfter(madeAt)) {
+            Files.writeString(file, "row");
+        }
+        assertThat(check(task)).containsExactly(local().build());
     }
 
     @Test
@@ -91,6 +108,7 @@ class FoundMountsTest {
             assertThat(check(task(bind(directory.resolve("api"))))).isEmpty();
         }
         assertThat(check(task(bind(Path.of("/proc"))))).isEmpty();
+        assertThat(MountRules.isOfSystem("/run/media/ann/disk")).isFalse();
         assertThat(check(task(bind(directory).setReadOnly(true)))).isEmpty();
     }
 

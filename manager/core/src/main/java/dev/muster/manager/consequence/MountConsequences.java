@@ -108,7 +108,7 @@ final class MountConsequences {
     private Consequence otherData(ServiceChange change, Mounted old, Optional<Mounted> now) {
         var start = now.map(other -> other.data().equals(old.data())
                         ? "on another driver or device"
-                        : (other.isVolume() ? "on another volume (" : "on another directory (") + other.data() + ")")
+                        : (other.isVolume() ? "on another volume (" : "on another host path (") + other.data() + ")")
                 .orElse("without a volume");
         var text = change.name() + " starts " + start + " at " + old.mount().getTarget()
                 + ", and no longer sees the data in " + old.data()

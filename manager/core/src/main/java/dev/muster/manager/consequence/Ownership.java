@@ -35,6 +35,7 @@ final class Ownership {
                     && ranOn(state, service, mounted).findAny().isPresent();
         }
         return owned
+                && !data.isScratch()
                 && ServiceMounts.holdsData(mounted.mount())
                 && where(state, service, data).isPresent();
     }

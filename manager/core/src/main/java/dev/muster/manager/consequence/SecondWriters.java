@@ -35,7 +35,8 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
             return List.of();
         }
         return DataMount.of(SpecChange.revision(change.after()), 1).stream()
-                .filter(data -> !data.allowsSeveralWriters(change.after().getSpec()))
+                .filter(data -> !data.isScratch()
+                        && !data.allowsSeveralWriters(change.after().getSpec()))
                 .flatMap(data -> ofOwnTasks(data).or(() -> ofOtherService(data)).stream()
                         .map(text -> change.refused(
                                 change.loss(Consequence.Type.SECOND_WRITER, data.name(), text), way(data))))
@@ -128,7 +129,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     private static String way(DataMount data) {
         if (ServiceMounts.isKept(data.mount())) {
-            return "If those files need not last, mount a tmpfs there";
+            return "Several tasks can share only a named volume";
         }
         return "If it only reads there, mount it read-only. If its program is made for several writers, give the "
                 + (data.mount().getType() == Mount.Type.BIND ? "service" : "volume or the service") + " the label "

@@ -12,6 +12,8 @@ import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,27 @@ final class ExistingVolumes {
                 "missing volume on 1 node",
                 "missing volume on %d nodes",
                 (excluded, _) -> advice(state, names, excluded.iterator().next().node())));
+    }
+
+    /** The same for a volume that is labeled for several writers: further replicas go to the files of the first. */
+    static Optional<NodeFilter> withFiles(ClusterState state, TaskGroup group) {
+        return state.service(group.serviceId())
+                .flatMap(service -> DataMount.of(group.revision(), 1).stream()
+                        .filter(data -> data.isJoined(service) && ServiceMounts.mayHaveSeveralTasks(service.getSpec()))
+                        .map(DataMount::name)
+                        .filter(name -> !state.nodesWithVolume(name).isEmpty())
+                        .findFirst()
+                        .map(name -> new NodeFilter(
+                                Code.VOLUME_ELSEWHERE,
+                                (candidate, _) -> state.nodesWithVolume(name)
+                                        .contains(candidate.node().getId()),
+                                true,
+                                "its data is not on 1 node",
+                                "its data is not on %d nodes",
+                                (_, _) -> "all replicas write to volume " + name + " on "
+                                        + Words.few(state.nodesWithVolume(name).stream()
+                                                .map(id -> NodeName.of(state, id))
+                                                .toList()))));
     }
 
     /** Whether each task needs a filter of its own. */

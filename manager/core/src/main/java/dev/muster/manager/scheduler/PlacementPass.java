@@ -191,7 +191,8 @@ final class PlacementPass {
             }
             var task = homes.task();
             var former = Candidate.formerOf(state, task);
-            var others = sharers.of(group.revision(), task.getSlot(), homes.exclusive());
+            var names = sharers.names(group.revision(), task.getSlot());
+            var others = sharers.of(group.revision(), task.getSlot(), names);
             var place = moveTarget(task, filters)
                     .or(() -> beside(others, filters, former))
                     .or(() -> atHome(homes, tree, group, filters, former))
@@ -211,7 +212,7 @@ final class PlacementPass {
                     alone ? Optional.empty() : former,
                     "scheduler assigned task to node");
             tree.placed(place);
-            sharers.placed(group.serviceId(), homes.exclusive(), place.node().getId());
+            sharers.placed(group.serviceId(), names, place.node().getId());
         }
         if (!left.isEmpty()) {
             explain(left, Explanation.of(filters, candidates.all(), Optional.empty()));
@@ -304,7 +305,10 @@ final class PlacementPass {
                         home,
                         alone ? Optional.empty() : former,
                         "scheduler assigned task to the node with its volume");
-                sharers.placed(group.serviceId(), homes.exclusive(), home.node().getId());
+                sharers.placed(
+                        group.serviceId(),
+                        sharers.names(group.revision(), task.getSlot()),
+                        home.node().getId());
                 return;
             }
         }

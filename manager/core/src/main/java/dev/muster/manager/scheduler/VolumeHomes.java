@@ -146,6 +146,7 @@ final class VolumeHomes {
     static List<NodeFilter> forNewVolumes(ClusterState state, TaskGroup group, List<NodeFilter> filters) {
         var all = new ArrayList<>(filters);
         ExistingVolumes.filter(state, group).ifPresent(all::add);
+        ExistingVolumes.withFiles(state, group).ifPresent(all::add);
         if (HomeVolumes.hasLocal(group.revision())) {
             all.add(new NodeFilter(
                     Code.NODES_UNSUITABLE,

@@ -1,10 +1,14 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.Kind;
+import dev.muster.api.Mount;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskTimes;
+import dev.muster.api.volume.ServiceMounts;
+import dev.muster.manager.service.volume.DataMount;
+import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
@@ -16,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Finds the tasks of other services that share a task's volumes. They see each other's files only on one node, and no
+ * Finds the tasks of other services that share a task's volumes or host directories. They see each other's files only on one node, and no
  * node reports a volume before it has content. Mutable, one thread, one pass.
  */
 final class VolumeSharers {
@@ -42,6 +47,21 @@ final class VolumeSharers {
         this.state = state;
     }
 
+    /** The volumes and directories that only this slot of the service uses. A directory that hosts share needs no company. */
+    List<String> names(ServiceRevision revision, long slot) {
+        var service = state.service(revision.getServiceId()).orElseThrow();
+        var directories = DataMount.of(revision, slot).stream()
+                .filter(data -> data.mount().getType() == Mount.Type.BIND
+                        && data.owner(service).isPresent()
+                        && data.hasSingleWriter(service.getSpec()))
+                .map(DataMount::name)
+                .filter(name -> DataPlaces.named(state, name)
+                        .limit(MAX_SERVICES)
+                        .noneMatch(place -> place.getFound().getShared()));
+        return Stream.concat(HomeVolumes.exclusive(service.getSpec(), revision, slot).stream(), directories)
+                .toList();
+    }
+
     /** Remembers a placement of this pass, which the state does not show yet. */
     void placed(String serviceId, List<String> volumes, String nodeId) {
         if (!volumes.isEmpty()) {
@@ -63,7 +83,9 @@ final class VolumeSharers {
     }
 
     private void add(Sharer from, long slot, Set<String> seen, List<Sharer> found) {
-        var services = HomeVolumes.sources(from.revision())
+        var services = ServiceMounts.of(from.revision()).stream()
+                .filter(mount -> HomeVolumes.staysWhereItIs(mount) || ServiceMounts.holdsData(mount))
+                .map(Mount::getSource)
                 .flatMap(source -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, source)).values().stream()
                         .limit(MAX_SERVICES))
                 .toList();
@@ -71,7 +93,7 @@ final class VolumeSharers {
             if (!seen.contains(service.getId())) {
                 var revision =
                         state.revision(service.getId(), service.getRevision()).orElseThrow();
-                var volumes = HomeVolumes.exclusive(service.getSpec(), revision, slot);
+                var volumes = names(revision, slot);
                 var node = node(service, slot, volumes);
                 // A service that is being removed may have written what its node has not reported yet.
                 if (volumes.stream().anyMatch(from.volumes()::contains)

@@ -116,7 +116,7 @@ class ConsequencesTest {
             type: VOLUME source: 'a' target: '/d' | ""                                     | ! db starts without a volume at /d, and no longer sees the data in a
             type: VOLUME source: 'a' target: '/d' | type: VOLUME source: 'a' target: '/d' volume { subpath: 'x' } | ! db starts on another volume (a/x) at /d, and no longer sees the data in a
             type: VOLUME source: 'a' target: '/d' | type: VOLUME source: 'a' target: '/d' volume { labels { key: 'muster.start-empty' value: 'true' } } | ! db may start on another node, where a is empty
-            source: '/srv/a' target: '/d'         | source: '/srv/b' target: '/d'          | ! db starts on another directory (/srv/b) at /d, and no longer sees the data in /srv/a
+            source: '/srv/a' target: '/d'         | source: '/srv/b' target: '/d'          | ! db starts on another host path (/srv/b) at /d, and no longer sees the data in /srv/a
             source: '/srv/a' target: '/d'         | ""                                     | ! db starts without a volume at /d, and no longer sees the data in /srv/a
             type: VOLUME source: 'a' volume { driver { options { key: 'device' value: ':/a' } } } | type: VOLUME source: 'a' volume { driver { options { key: 'device' value: ':/b' } } } | ! db gets other options for a, so it cannot start on a node that has the volume with the earlier ones. Give it a new name
             source: '/run/a' target: '/d'         | ""                                     | ""

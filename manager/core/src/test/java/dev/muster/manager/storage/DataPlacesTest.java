@@ -9,6 +9,7 @@ import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
+import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -143,6 +144,37 @@ class DataPlacesTest {
 
         forget("/srv/db@db");
         assertThat(said.get()).isEmpty();
+    }
+
+    @Test
+    void servicesThatWriteToOneDirectoryStartTogether() {
+        List.of("db", "export", "cleanup").forEach(name -> cluster.create(Storage.LOCAL_DIRECTORY.spec(name, 1)));
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(running())
+                .hasSize(3)
+                .map(Task::getNodeId)
+                .containsOnly(storage.task("db").getNodeId());
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Mount.Type.class,
+            names = {"BIND", "VOLUME"})
+    void furtherWritersGoToTheDataOfTheFirst(Mount.Type type) {
+        var spec = Specs.labelled(Specs.replicated("db", 1), "muster.writers", "several");
+        Specs.addVolume(spec, type == Mount.Type.BIND ? DIRECTORY : "data", "/data")
+                .setType(type);
+        storage.deploy(spec);
+        if (type == Mount.Type.BIND) {
+            run(Storage.LOCAL_DIRECTORY);
+        }
+        var home = storage.task("db").getNodeId();
+
+        update(spec.setReplicated(ReplicatedMode.newBuilder().setReplicas(3)));
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(running()).map(Task::getNodeId).containsExactly(home, home, home);
     }
 
     @Test

@@ -60,9 +60,12 @@ public final class MountRules {
             "(/tmp|/run|/dev|/var/(tmp|run|cache|log|lock)|.*/(__pycache__|[.]cache|[.]npm))(/.*)?|.*([.]pid|[.]log|[.]lock|_history)");
 
     private static final Pattern SYSTEM = Pattern.compile(
-            "/+(|etc|usr|tmp|var/lib/docker)/*|/.*[.]sock(et)?"
-                    + "|/+(proc|sys|dev|boot|run|var/(run|log|lib/docker/containers)|(usr/)?(s?bin|lib/modules)|usr/share/zoneinfo"
+            "/+(|etc|usr|usr/src|tmp|var/lib/docker(/volumes)?)/*|/.*[.]sock(et)?"
+                    + "|/+(proc|sys|dev|boot|(var/)?run(?!/media/)|var/(log|lib/docker/containers)|(usr/)?(s?bin|lib/modules)|usr/share/zoneinfo"
                     + "|etc/(localtime|timezone|hosts|hostname|resolv[.]conf|machine-id|os-release|passwd|group|ssl/certs))(/.*)?");
+
+    /** The directories of a container that have no data which a second task would miss or damage. */
+    public static final Pattern SCRATCH = Pattern.compile("/(var/)?tmp/?|/(run|var/(run|cache|log|lock))(/.*)?");
 
     /** FUSE names its types {@code fuse.NAME}. Any other type may be a disk of one host, so it counts as that. */
     private static final Pattern NETWORK_FILE_SYSTEM =

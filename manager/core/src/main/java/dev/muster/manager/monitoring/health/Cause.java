@@ -137,9 +137,9 @@ public record Cause(Explained stored, String text, String brief) {
             case NODE_CHECK_FAILED -> "See the problem of that node.";
             case RESOURCES, MAX_REPLICAS -> "Add a node, or lower the service's requirements.";
             case VOLUME_ELSEWHERE, WRONG_DATA ->
-                stored.subject().startsWith("/")
-                        ? "Bring its data back, or start without it: muster volume forget " + stored.subject()
-                        : "See where its data and its copies are: muster volume status";
+                is(Code.WRONG_DATA) && !stored.subject().startsWith("/")
+                        ? "See where its data and its copies are: muster volume status"
+                        : "Make its data available, or see the other ways: muster service ps --no-trunc " + service;
             case SERVICE_FAILED, SERVICE_UNAVAILABLE -> "Fix or start the service that it waits for.";
             default -> "See its tasks: muster service ps --no-trunc " + service;
         };

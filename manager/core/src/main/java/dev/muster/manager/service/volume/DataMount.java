@@ -50,13 +50,27 @@ public record DataMount(String name, Mount mount, ServiceRevision revision, long
     }
 
     /** The slot that must find the data again. Empty if any replica may use any of it, or if each node has its own task. */
-    public Optional<VolumeOwner> owner(ServiceSpec spec) {
+    public Optional<VolumeOwner> owner(Service service) {
+        var spec = service.getSpec();
         if (Replicas.isReplicated(spec) && ReplicaIdentity.has(revision.getTask())) {
             return Optional.of(new VolumeOwner(revision.getServiceName(), Long.toUnsignedString(slot)));
         }
-        return !Replicas.isGlobal(spec) && HomeVolumes.hasOneTaskOnNode(spec)
+        return isJoined(service) || (!Replicas.isGlobal(spec) && HomeVolumes.hasOneTaskOnNode(spec))
                 ? Optional.of(new VolumeOwner(revision.getServiceName(), ""))
                 : Optional.empty();
+    }
+
+    /** Whether it is for temporary files, caches or logs, so that no change is refused for its sake. */
+    public boolean isScratch() {
+        return MountRules.SCRATCH.matcher(mount.getTarget()).matches();
+    }
+
+    /** Whether the replicas that were added to a single task all write to its data, so that they need its node. */
+    public boolean isJoined(Service service) {
+        return Replicas.isReplicated(service.getSpec())
+                && !service.getCreatedWithSeveral()
+                && !isOfSlot()
+                && allowsSeveralWriters(service.getSpec());
     }
 
     /** Whether the name differs for each slot. */

@@ -5,6 +5,7 @@ import dev.muster.api.DataPlace;
 import dev.muster.api.Explained;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Kind;
+import dev.muster.api.Names;
 import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -61,7 +62,7 @@ public final class DataPlaces {
 
     /** The id that the record of the mount has. Empty if no slot owns its data. */
     private static Optional<String> id(Service service, DataMount data) {
-        return data.owner(service.getSpec()).map(owner -> data.name() + " " + owner.text());
+        return data.owner(service).map(owner -> data.name() + " " + owner.text());
     }
 
     /** The record as it should be. Empty if the slot has not run on the data, or a user has given it up since. */
@@ -78,9 +79,7 @@ public final class DataPlaces {
                         .map(found -> known.toBuilder()
                                 .setId(id.get())
                                 .setName(data.name())
-                                .setOwner(data.owner(service.getSpec())
-                                        .orElseThrow()
-                                        .text())
+                                .setOwner(data.owner(service).orElseThrow().text())
                                 .setServiceId(service.getId())
                                 .setNodeId(task.getNodeId())
                                 .setNodeName(
@@ -167,6 +166,7 @@ public final class DataPlaces {
                                 state.nodesWithVolume(volume.getKeptVolume()).contains(task.getNodeId()))
                         .map(task -> DataPlace.newBuilder()
                                 .setName(volume.getKeptVolume())
+                                .setOwner(new VolumeOwner(Names.of(service), "").text())
                                 .setNodeId(task.getNodeId())
                                 .setNodeName(NodeName.of(state, task.getNodeId()))
                                 .build()))
@@ -238,7 +238,7 @@ public final class DataPlaces {
         } else if (NodeEligibility.isDown(node)) {
             why = "is down";
         } else if (node.get().getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN) {
-            why = "is drained";
+            why = "is drained; make it active again";
         } else if (!constraints.matches(node.get())) {
             why = "does not meet the constraints";
         } else {
@@ -248,7 +248,7 @@ public final class DataPlaces {
                 Code.VOLUME_ELSEWHERE,
                 place.getName(),
                 "its data in " + place.getName() + " is on " + place.getNodeName() + ", which " + why + "; "
-                        + wayOut(place)));
+                        + wayOut(place) + "; if the task only reads there, mount it read-only"));
     }
 
     public static String wayOut(DataPlace place) {

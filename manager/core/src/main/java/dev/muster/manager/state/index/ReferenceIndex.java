@@ -120,11 +120,11 @@ public record ReferenceIndex(
                 .values();
     }
 
-    /** What the service refers to, its registry, and its volumes, which are no stored objects. */
+    /** What the service refers to, its registry, and its volumes and host directories with data, which are no stored objects. */
     private static SortedSet<ObjectKey> used(Service service) {
         var keys = used(service.getSpec().getTask());
         ServiceMounts.of(service).stream()
-                .filter(mount -> mount.getType() == Mount.Type.VOLUME)
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME || ServiceMounts.holdsData(mount))
                 .forEach(mount -> add(keys, Kind.KIND_VOLUME, mount.getSource()));
         return keys;
     }

@@ -109,7 +109,7 @@ final class PlaceReconciler implements ControlLoop {
                 .filter(place -> !DataPlaces.stored(state, place.getId()).equals(Optional.of(place)))
                 .forEach(changes::createOrUpdate);
         DataMount.of(state, service, 1).stream()
-                .filter(data -> data.owner(service.getSpec()).isEmpty())
+                .filter(data -> data.owner(service).isEmpty())
                 .map(DataMount::name)
                 .distinct()
                 .flatMap(name -> DataPlaces.named(state, name))
