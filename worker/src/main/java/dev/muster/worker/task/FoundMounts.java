@@ -157,12 +157,13 @@ record FoundMounts(NodeServices node, AssignedTask assigned) {
                 .findFirst();
     }
 
-    /** Another node may have the share. Local data can only appear here, so its task waits. */
+    /** A share may be mounted soon, and otherwise another node may have it. Local data can only appear here, so its task waits. */
     private TaskFailure otherData(Mount mount, FoundMount expected, String problem) {
         var text = mount.getSource() + " " + problem + " on " + node.facts().hostname()
-                + "; bring the data back, or start without it: muster volume forget " + mount.getSource();
+                + (expected.getShared() ? "; mount the share" : "; bring the data back")
+                + ", or start without it: muster volume forget " + mount.getSource();
         return expected.getShared()
-                ? TaskFailure.fatal(Code.MOUNT_FAILED, text)
+                ? TaskFailure.temporary(Code.MOUNT_FAILED, text)
                 : TaskFailure.wrongData(mount.getSource(), text, true);
     }
 }

@@ -71,12 +71,12 @@ class FoundMountsTest {
                 .setMountPoint(MountTable.around(directory.toRealPath()).point().toString());
     }
 
-    private void fails(AssignedTask task, String text, boolean waits) {
+    private void fails(AssignedTask task, String text, boolean retried) {
         assertThatThrownBy(() -> check(task))
                 .hasMessageContaining(text)
                 .isInstanceOfSatisfying(
                         TaskFailure.class,
-                        failure -> assertThat(failure.temporary()).isEqualTo(waits));
+                        failure -> assertThat(failure.temporary()).isEqualTo(retried));
     }
 
     @Test
@@ -124,11 +124,11 @@ class FoundMountsTest {
     }
 
     @Test
-    void aHostWithoutTheShareRejectsTheTask() {
+    void aHostWithoutTheShareDoesNotStartTheTask() {
         var shared = FoundMount.newBuilder().setShared(true);
 
-        fails(task(bind(directory), shared), "is not on a network file system on host-1", false);
-        fails(task(bind(directory.resolve("db")), shared), "does not exist on host-1", false);
+        fails(task(bind(directory), shared), "is not on a network file system on host-1", true);
+        fails(task(bind(directory.resolve("db")), shared), "does not exist on host-1; mount the share", true);
     }
 
     @Test

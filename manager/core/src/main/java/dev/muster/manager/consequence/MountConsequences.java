@@ -118,9 +118,10 @@ final class MountConsequences {
                 .setUnmanaged(old.isUnmanaged())
                 .build();
         var way = ServiceMounts.isKept(old.mount())
+                        && !StackDeploys.stackOf(change.after()).isEmpty()
                 ? "To keep the data, use "
                         + SwarmMarks.stackFileLines(old.name(), old.mount().getTarget())
-                : "To keep the data, mount " + old.data() + " at " + old.mount().getTarget() + " as before";
+                : "To keep the data, mount " + old.data() + " at " + old.mount().getTarget();
         return Ownership.holds(before, change.before(), old) ? change.refused(loss, way) : loss;
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -15,6 +16,7 @@ import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.object.ObjectKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -37,7 +39,8 @@ public final class HomeVolumes {
             var policy = state.volumes()
                     .getOrDefault(name, Volume.getDefaultInstance())
                     .getPolicy();
-            if (policy.hasStandby()
+            if (isKept(state, name)
+                    || policy.hasStandby()
                     || !policy.getSchedule().isEmpty()
                     || VolumeRecords.named(state, name).flatMap(VolumeOwner::of).anyMatch(VolumeOwner::isNumbered)) {
                 return Optional.empty();
@@ -45,6 +48,13 @@ public final class HomeVolumes {
         }
         return Optional.of("the volume label " + VolumeLabels.MAY_START_EMPTY.key()
                 + "=true lets the service start elsewhere without the data");
+    }
+
+    /** Such a volume has no mount in the spec that could take a label. */
+    private static boolean isKept(ClusterState state, String name) {
+        return state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, name)).values().stream()
+                .flatMap(service -> service.getKeptVolumesList().stream())
+                .anyMatch(kept -> kept.getKeptVolume().equals(name));
     }
 
     /** The names of these volumes for the tasks of one slot. */
