@@ -13,6 +13,7 @@ import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.query.StackDeploys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
