@@ -235,6 +235,6 @@ public final class MountRules {
 
     /** Whether it is a path of the host in which no program keeps its data. */
     public static boolean isOfSystem(String source) {
-        return SYSTEM.matcher(source).matches();
+        return !source.contains("/../") && SYSTEM.matcher(source).matches();
     }
 }
