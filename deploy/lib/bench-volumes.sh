@@ -32,7 +32,7 @@ volumes_prepare() {
     mkdir "$dir/out"
     on 1 muster node update --availability pause node-2 >&2
     on 1 muster service create -q --name data --user 0 --mount source=data,target=/data \
-        --mount "type=bind,source=$dir/out,target=/out" busybox sh -c "$volumes_task" >&2
+        --mount "type=bind,source=/run/cluster/out,target=/out" busybox sh -c "$volumes_task" >&2
     on 1 muster node update --availability active node-2 >&2
     step "a volume of $size MB in files of 400 kB"
     on 1 sh -c "cd $dir/node-1/volumes/data/_data && head -c ${size}000000 /dev/urandom | split -a 4 -b 400000"

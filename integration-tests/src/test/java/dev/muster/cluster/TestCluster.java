@@ -168,6 +168,11 @@ public final class TestCluster implements AutoCloseable {
         return dir;
     }
 
+    /** Another name that all hosts have for a path in {@link #dir}. A bind mount of it is nobody's data, and keeps no task on its host. */
+    public String asSystemPath(Path inside) {
+        return "/run/cluster/" + dir.relativize(inside);
+    }
+
     /** The file with more options for each daemon that is started from now on. */
     public Path daemonOptions() {
         return dir.resolve("musterd.options");

@@ -2,6 +2,7 @@ package dev.muster.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +58,8 @@ final class Releases {
 
     void create() {
         firstMinute = minute();
-        life.type("records=" + records() + "\n" + CREATE).ok();
+        life.type("records=" + life.cluster.asSystemPath(Path.of(records())) + "\n" + CREATE)
+                .ok();
     }
 
     /** Begins a trial, or ends it: by promotion and by rollback in turns. */

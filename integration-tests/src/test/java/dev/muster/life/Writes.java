@@ -98,9 +98,9 @@ record Writes(Life life, String name) {
         return life.cluster.dir().resolve(name);
     }
 
-    /** The source of the mount at /out. As a path of the system, it is nobody's data, and keeps no task on its host. */
+    /** The source of the mount at /out. */
     String source() {
-        return "/run/cluster/" + name;
+        return life.cluster.asSystemPath(life.cluster.dir().resolve(name));
     }
 
     /** How many of the database's containers have started so far. */

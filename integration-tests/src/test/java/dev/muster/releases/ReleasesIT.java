@@ -7,6 +7,7 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -104,7 +105,7 @@ class ReleasesIT {
         type("echo " + outside.receiverUrl() + " | docker secret create chat - && muster swarm update --notify chat");
         type("muster dashboard");
         outside.tag("library/nginx:alpine", "site:live");
-        type("RECORDS=" + outside.directory() + "\n" + OTHERS);
+        type("RECORDS=" + cluster.asSystemPath(Path.of(outside.directory())) + "\n" + OTHERS);
 
         deploy("v1", "tasks=1").ok();
 
@@ -283,7 +284,9 @@ class ReleasesIT {
 
     private Run deploy(String version, String canary) {
         return cluster.type(
-                1, "VERSION=%s CANARY=%s RECORDS=%s %s".formatted(version, canary, outside.directory(), STORE));
+                1,
+                "VERSION=%s CANARY=%s RECORDS=%s %s"
+                        .formatted(version, canary, cluster.asSystemPath(Path.of(outside.directory())), STORE));
     }
 
     /** What the hooks have written since the last call. */

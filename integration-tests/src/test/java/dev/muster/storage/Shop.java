@@ -89,7 +89,7 @@ final class Shop implements AutoCloseable {
     }
 
     Run tryDeploy(String options, String labels, String grace) {
-        var file = STACK.replace("$DIR", cluster.dir() + "/outside")
+        var file = STACK.replace("$DIR", cluster.asSystemPath(cluster.dir().resolve("outside")))
                 .replace("$LABELS", labels)
                 .replace("$GRACE", grace);
         return type("muster stack deploy -d " + options + " -c - shop <<'END'\n" + file + "END");
