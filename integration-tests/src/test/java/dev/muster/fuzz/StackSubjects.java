@@ -85,7 +85,7 @@ final class StackSubjects {
         };
     }
 
-    /** What can be converted can also be printed in its long form, and the printed file means the same. */
+    /** What can be converted can also be printed in its long form, and the printed file means the same. Its paths are absolute. */
     private static boolean accepts(String text) {
         return switch (files(text).specs("s")) {
             case StackResult.Invalid invalid -> told(invalid.problems());
@@ -94,7 +94,10 @@ final class StackSubjects {
                 switch (files(text).config(true)) {
                     case StackResult.Rendered(String yaml, var warnings, var refused) -> {
                         boolean same = files(yaml).specs("s") instanceof StackResult.Parsed again
-                                && again.specs().equals(parsed.specs());
+                                && again.specs()
+                                        .equals(parsed.specs().toBuilder()
+                                                .clearRelativeBinds()
+                                                .build());
                         boolean warned = warnings.stream().anyMatch(warning -> warning.contains("a single $"));
                         if (!(same || warned)) {
                             throw new AssertionError("is printed as another stack: " + yaml + refused);

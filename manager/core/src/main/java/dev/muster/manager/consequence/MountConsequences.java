@@ -5,6 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.api.UpdateStatus;
 import dev.muster.api.container.SwarmMarks;
 import dev.muster.api.service.Replicas;
+import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.SpecChange;
@@ -123,7 +124,21 @@ final class MountConsequences {
                 ? "To keep the data, use "
                         + SwarmMarks.stackFileLines(old.name(), old.mount().getTarget())
                 : "To keep the data, mount " + old.data() + " at " + old.mount().getTarget();
-        return Ownership.holds(before, change.before(), old) ? change.refused(loss, way) : loss;
+        return Ownership.holds(before, change.before(), old)
+                        && now.filter(other -> stillRunsOn(change, other)).isEmpty()
+                ? change.refused(loss, way)
+                : loss;
+    }
+
+    /** Whether the change only ends an update that has not left this data yet. */
+    private boolean stillRunsOn(ServiceChange change, Mounted data) {
+        var running = before.tasksByService(change.id()).stream()
+                .filter(TaskStates::up)
+                .toList();
+        return !running.isEmpty()
+                && running.stream()
+                        .allMatch(
+                                task -> ServiceMounts.of(before.revision(task)).contains(data.mount()));
     }
 
     private Stream<Consequence> scaledAway(ServiceChange change, List<Mounted> now) {

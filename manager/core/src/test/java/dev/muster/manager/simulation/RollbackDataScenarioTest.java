@@ -144,7 +144,7 @@ class RollbackDataScenarioTest extends StackScenario {
     void aRollbackToALostVolumeSaysHowToKeepTheRunningData() {
         deploy("one", database("old", "node1"));
         FilledVolumes.on(cluster.state(), "node1", cluster.now(), "old").forEach(cluster::commit);
-        deploy("one", database("new", "node2"));
+        deploy("one", Specs.labelled(database("new", "node2"), "muster.accept", "old"));
         cluster.nodeState("node1", NodeState.NODE_DOWN);
         var serving = cluster.tasks("shop_db").stream()
                 .filter(TaskStates::up)
@@ -152,7 +152,7 @@ class RollbackDataScenarioTest extends StackScenario {
                 .getFirst()
                 .getId();
 
-        assertThat(rollBack(1, false).getPlan().getWarningsList())
+        assertThat(rollBack(1, false, "new").getPlan().getWarningsList())
                 .anyMatch(warning -> warning.contains("node1, the node of old, is down"));
         assertThat(problems())
                 .anyMatch(problem -> problem.getFix().contains("undo the update: muster service rollback shop_db"));
@@ -172,11 +172,12 @@ class RollbackDataScenarioTest extends StackScenario {
     @Test
     void aServiceGoesBackToOtherDataOnlyOnRequest() {
         deploy("one", database("old", "node1"));
-        deploy("one", database("new", "node1"));
+        deploy("one", Specs.labelled(database("new", "node1"), "muster.accept", "old"));
         var warning = "shop_db starts on another volume (old) at /data, and no longer sees the data in new";
 
         assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll(warning, "--to 1");
-        assertThat(rollBack(1, false).getPlan().getWarningsList()).contains(warning);
+        assertThatThrownBy(() -> rollBack(1, false)).hasMessageContainingAll(warning, "Nothing was changed");
+        assertThat(rollBack(1, false, "new").getPlan().getWarningsList()).contains(warning);
     }
 
     private List<Task> runsOfTheJob() {

@@ -70,12 +70,13 @@ abstract class StackScenario {
                         .build());
     }
 
-    RollBackStackResponse rollBack(long to, boolean dryRun) {
+    RollBackStackResponse rollBack(long to, boolean dryRun, String... accepted) {
         var response = control.stacks()
                 .rollBack(RollBackStackRequest.newBuilder()
                         .setName("shop")
                         .setTo(to)
                         .setDryRun(dryRun)
+                        .addAllAccepted(List.of(accepted))
                         .build());
         cluster.run(Duration.ofMinutes(2));
         return response;

@@ -13,6 +13,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.StandbyCopy;
 import dev.muster.api.StorageOperation;
+import dev.muster.api.Timestamps;
 import dev.muster.api.VolumeBackup;
 import dev.muster.manager.dashboard.view.Fix;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -66,8 +67,8 @@ class FixTargetsTest {
         var model = model();
         for (var found : model.health().problems()) {
             var problem = model.problems(found.getId(), found.getTopic()).getFirst();
-            // Only a migration and a clone have no buttons.
-            assertThat(problem.reason()).doesNotContainPattern("muster (?!migrate |swarm leave )[a-z]+ ");
+            // Only a migration, a clone and a restore have no buttons.
+            assertThat(problem.reason()).doesNotContainPattern("muster (?!migrate |swarm leave |swarm confirm)[a-z]+ ");
             problem.fixes().forEach(this::checkTarget);
             first.putIfAbsent(problem.name(), problem.fixes().getFirst().label());
         }
@@ -123,7 +124,7 @@ class FixTargetsTest {
                 .next(cluster.state(), usage, cluster.now(), Map.of());
         assertThat(opened.health().problems())
                 .map(HealthProblem::getTopic)
-                .containsAll(EnumSet.complementOf(EnumSet.of(Topic.UNRECOGNIZED)));
+                .containsAll(EnumSet.complementOf(EnumSet.of(Topic.RESTORE, Topic.UNRECOGNIZED)));
         assertThat(checkedFixes())
                 .containsEntry("data", "Back up now…")
                 .containsEntry("blog", "Check now")
@@ -142,6 +143,14 @@ class FixTargetsTest {
             assertThat(page(UserRole.VIEWER, address))
                     .contains("Would not fail over", "Failed over from gone to node1");
         }
+    }
+
+    @Test
+    void anUnconfirmedRestoreHasAFix() {
+        broken.changeCluster(one -> one.getUnconfirmedRestoreBuilder().setAt(Timestamps.of(cluster.now())));
+
+        assertThat(checkedFixes()).containsEntry("The cluster", "See the details");
+        assertThat(page(UserRole.ADMIN, "/health")).contains("muster swarm confirm");
     }
 
     private void proxies(String problem) {

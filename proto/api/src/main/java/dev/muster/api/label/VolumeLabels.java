@@ -72,7 +72,7 @@ public final class VolumeLabels {
                                     .map(String::strip)
                                     .toList()),
                     "Like --accept, for pipelines and Docker's client. It can also be set on the service",
-                    "shop_old-data")
+                    "old-data")
             .titled(LabelTopic.BACKUPS, "Accept leaving");
 
     /** These allow what is refused otherwise. Only managers read them. A bind mount has no labels, so a service can have them too. */

@@ -220,7 +220,7 @@ class DifferencesTest {
                 .addMountsBuilder()
                 .setType(Mount.Type.TMPFS)
                 .setTarget("/state/");
-        assertThat(deploy(file)).containsExactly("data", "");
+        assertThat(deploy(Specs.labelled(file, "muster.accept", KEPT))).containsExactly("data", "");
         lab.back(true);
         lab.settle();
 

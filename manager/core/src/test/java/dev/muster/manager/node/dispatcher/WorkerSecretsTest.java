@@ -58,6 +58,7 @@ class WorkerSecretsTest {
             active_data_key unlock_key
             subnet_cursor data_key_rotation spec_changed_after api_clients dashboard vni_cursor last_backup saved_states
             notifications heartbeat_failure most_managers from_swarm kept_volumes stack_key_seeds unseen_losses
+            unconfirmed_restore
             """;
 
     private final ClusterStateBuilder state = new ClusterStateBuilder(Cluster3.initial());
@@ -77,7 +78,7 @@ class WorkerSecretsTest {
                 .clearDashboard()
                 .clearConstraints()
                 .addConstraints("node.id==node1");
-        state.put(cluster.build());
+        state.put(cluster.clearUnconfirmedRestore().build());
         addRoute();
         addDatabase();
     }
