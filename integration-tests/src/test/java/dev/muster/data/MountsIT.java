@@ -57,7 +57,7 @@ class MountsIT {
         cut off                      waits    waits    waits      waits    moves    waits    waits
         end of the cut               same     same     same       same     same     same     same
         power off, node rm           waits    waits    waits      waits    moves    waits    waits
-        volume forget                empty    empty    empty      empty    same     empty    waits
+        volume forget                other    empty    empty      other    same     other    waits
         """;
 
     /** These have no data of one task's own, so they are never refused and never wait. */

@@ -8,6 +8,8 @@ enum Outcome {
     MOVES,
     /** A new task starts without the earlier files. */
     EMPTY,
+    /** The same, but with what its host has from a second replica, if anything. */
+    OTHER,
     /** The task that ran before goes on with its files. */
     SAME,
     /** The same, and the command fails, names the way forward and changes nothing. */

@@ -192,7 +192,7 @@ final class Scene implements AutoCloseable {
                 unless(now.rejected() || now.waiting().stream().anyMatch(text -> !text.isEmpty()), "no reason")
                         .or(() -> unless(most <= 1, most + " ran together"));
             case TWO, ONE -> unless(its.stream().anyMatch(this::hasFiles), "lacks the files");
-            case KEEPS, MOVES, EMPTY, SAME, REFUSED ->
+            case KEEPS, MOVES, EMPTY, OTHER, SAME, REFUSED ->
                 // A container that is frozen on a host that is cut off does not write, which the log shows.
                 unless(most <= 1 || cutOff || twoAtFirst.contains(service.name()), most + " ran together")
                         .or(() -> ofOnlyWriter(outcome, its.getFirst()))
@@ -211,6 +211,9 @@ final class Scene implements AutoCloseable {
         if (outcome == Outcome.EMPTY || last == null) {
             return unless(!oldTasks.contains(writer.task()), "not replaced")
                     .or(() -> unless(log.stream().allMatch(writer.task()::equals), "has earlier files"));
+        }
+        if (outcome == Outcome.OTHER) {
+            return unless(!log.contains(last.writer().task()), "has the earlier files");
         }
         boolean same = writer.task().equals(last.writer().task());
         return unless(
