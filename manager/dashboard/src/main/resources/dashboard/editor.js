@@ -222,7 +222,7 @@ async function showChanges() {
     return focusFile(empty);
   }
   // The new plan has new boxes.
-  editor()?.querySelectorAll('[data-accept]').forEach(box => box.setAttribute('disabled', ''));
+  for (const box of editor()?.querySelectorAll('[data-accept]') ?? []) box.setAttribute('disabled', '');
   if (!button || !editor()?.reportValidity()) return;
   // Registries are asked, which may take seconds.
   button.textContent = 'Checking…';
