@@ -122,7 +122,7 @@ class DataPlacesTest {
         var home = deploy(kind);
 
         cluster.nodeState(home, NodeState.NODE_DOWN);
-        storage.run(Duration.ofDays(2));
+        storage.run(Duration.ofHours(25));
         cluster.removeNode(home);
         storage.run(Duration.ofMinutes(5));
         assertThat(running()).isEmpty();
@@ -213,7 +213,8 @@ class DataPlacesTest {
             }
             default -> {}
         }
-        storage.run(Duration.ofDays(2));
+        // After a day, other tasks of a node that is down are given up.
+        storage.run(meanwhile.equals("nothing") ? Duration.ofHours(25) : Duration.ofMinutes(10));
         assertThat(running()).map(Task::getNodeId).containsExactly(home);
 
         cluster.removeNode(home);
