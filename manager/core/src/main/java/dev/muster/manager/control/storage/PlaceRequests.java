@@ -26,7 +26,7 @@ record PlaceRequests(NewOperations operations) {
         var place = find(reference);
         place.ifPresent(one -> operations.response.addWarnings(
                 VolumeOwner.parse(one.getOwner()).service()
-                        + " no longer waits for " + one.getName() + " as it is on " + one.getNodeName()
+                        + " no longer waits for " + one.getName() + " on " + one.getNodeName()
                         + ". No file is deleted, but its next task starts with what its node has there"));
         return place.isPresent();
     }

@@ -236,7 +236,7 @@ public final class DataPlaces {
         if (node.isEmpty()) {
             why = "was removed";
         } else if (NodeEligibility.isDown(node)) {
-            why = "is down";
+            why = "is down; start it to go on without loss";
         } else if (node.get().getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN) {
             why = "is drained; make it active again";
         } else if (!constraints.matches(node.get())) {

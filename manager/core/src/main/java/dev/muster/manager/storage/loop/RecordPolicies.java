@@ -51,7 +51,7 @@ final class RecordPolicies {
         return volume.getImplicit() ? volume : withPolicy(volume, isUnused(volume) ? Optional.empty() : wanted(volume));
     }
 
-    /** Whether the labels of its service no longer mean this volume. */
+    /** Whether its service's labels apply to another volume of this name, or to none. */
     boolean isUnused(Volume volume) {
         return SlotVolumes.isSpare(state, volume)
                 || VolumeRecords.isSuperseded(state, volume)
