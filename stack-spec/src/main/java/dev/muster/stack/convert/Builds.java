@@ -53,9 +53,10 @@ public final class Builds {
      *
      * @param service with the stack's prefix
      * @param image as the service's spec has it
+     * @param madeUpImage the name that the image would have if the file gave none
      * @param platforms those that the file names
      */
-    public record Entry(String service, String image, List<String> platforms, ImageBuild build) {}
+    public record Entry(String service, String image, String madeUpImage, List<String> platforms, ImageBuild build) {}
 
     /** The entries are in the order of the files; they count only if there are no problems */
     public record Read(List<Entry> entries, List<String> warnings, List<Problem> problems) {}
@@ -74,11 +75,12 @@ public final class Builds {
         return service.text("image").isBlank() && service.find("build").isPresent();
     }
 
-    /** The service's image, or else STACK_SERVICE. A name that has to be changed gets a suffix that keeps it distinct. */
     static String image(String fullName, Value.Mapping service) {
-        if (!isOnlyBuilt(service)) {
-            return service.text("image");
-        }
+        return isOnlyBuilt(service) ? madeUpImage(fullName) : service.text("image");
+    }
+
+    /** STACK_SERVICE. A name that has to be changed gets a suffix that keeps it distinct. */
+    private static String madeUpImage(String fullName) {
         if (ImageReference.find(fullName).isPresent()) {
             return fullName;
         }
@@ -132,7 +134,11 @@ public final class Builds {
             }
             String image = ImageReference.familiar(image(namespace.scope(name), service));
             var entry = new Entry(
-                    namespace.scope(name), image, texts(build, "platforms", problems), convert(build, problems));
+                    namespace.scope(name),
+                    image,
+                    madeUpImage(namespace.scope(name)),
+                    texts(build, "platforms", problems),
+                    convert(build, problems));
             Entry other = byImage.putIfAbsent(image, entry);
             if (image.contains("@")) {
                 problems.add(

@@ -104,7 +104,7 @@ public final class BuildCommand {
                     Objects.requireNonNull(image.variants().get(own.orElseThrow()))
                             .archive(),
                     List.copyOf(loaded.keySet()),
-                    name -> isOfRegistry(name) && !invocation.is("load"));
+                    name -> BuildSession.isOfRegistry(name) && !invocation.is("load"));
             loaded.forEach(this::reportLoaded);
         }
         return id;
@@ -117,7 +117,7 @@ public final class BuildCommand {
         if (!node.self().getControlAvailable()) {
             return Optional.of("this node is not a manager");
         }
-        if (isOfRegistry(name) && !session.isShared(name)) {
+        if (session.wouldHideRegistry(name)) {
             return Optional.of(
                     "it has a registry's name, so deploys use the registry's image. Push it, or run `muster image share "
                             + name.familiar() + "`");
@@ -131,11 +131,6 @@ public final class BuildCommand {
             }
             return Optional.of(failure.daemonMessage());
         }
-    }
-
-    /** Whether the name begins with a registry's host. Podman puts localhost before names that have none. */
-    private static boolean isOfRegistry(ImageReference name) {
-        return !Set.of("docker.io", "localhost").contains(name.registry());
     }
 
     /** Gives the node the shared image, for {@code run}, {@code tag} and {@code push}. Returns its id there. */

@@ -138,6 +138,16 @@ final class BuildSession {
         return digest;
     }
 
+    /** Whether the name begins with a registry's host. Podman puts localhost before names that have none. */
+    static boolean isOfRegistry(ImageReference name) {
+        return !Set.of("docker.io", "localhost").contains(name.registry());
+    }
+
+    /** Whether sharing the name would hide later pushes, although no user has chosen that. */
+    boolean wouldHideRegistry(ImageReference name) {
+        return isOfRegistry(name) && !isShared(name);
+    }
+
     /** False on a worker, which cannot know it. */
     boolean isShared(ImageReference name) {
         return node.self().getControlAvailable()

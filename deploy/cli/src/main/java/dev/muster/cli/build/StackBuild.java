@@ -62,7 +62,7 @@ public final class StackBuild {
             for (var image : images.entrySet()) {
                 ImageReference name = image.getKey();
                 String digest = shared.contains(name.familiar())
-                        ? session.share(image.getValue(), name)
+                        ? session.share(image.getValue(), sharedName(session, name, entries))
                         : session.push(image.getValue(), name);
                 pinned.put(name.familiar(), name.withDigest(digest).familiar());
             }
@@ -72,6 +72,19 @@ public final class StackBuild {
             throw new CommandFailure(failure.getMessage() + "\nNothing was deployed", failure.exitCode());
         }
         return withImages(stack, pinned).build();
+    }
+
+    /** Services find their image by its digest, so a registry's name can go on meaning the registry's image. */
+    private static ImageReference sharedName(BuildSession session, ImageReference name, List<Builds.Entry> entries) {
+        if (!session.wouldHideRegistry(name)) {
+            return name;
+        }
+        var entry = entries.stream()
+                .filter(one -> one.image().equals(name.familiar()))
+                .findFirst()
+                .orElseThrow();
+        session.say(name.familiar() + " is not pushed, so a deploy without --build uses the registry's image");
+        return BuildFlags.name(entry.madeUpImage());
     }
 
     private static StackSpec.Builder withImages(StackSpec stack, Map<String, String> pinned) {

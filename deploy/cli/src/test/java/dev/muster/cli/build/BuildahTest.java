@@ -3,6 +3,7 @@ package dev.muster.cli.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.api.ShareImageRequest;
 import dev.muster.cli.FakeDaemon;
 import dev.muster.cli.Run;
 import dev.muster.cli.json.Json;
@@ -59,6 +60,14 @@ class BuildahTest {
                         .map(config -> config.text("architecture") + config.texts("config", "Healthcheck", "Test"))
                         .containsExactly("amd64[CMD-SHELL, check]", "arm64[CMD-SHELL, check]"));
         assertThat(lab.deployedImages()).hasSize(3).allMatch(image -> image.endsWith(":latest@" + BuildLab.SHARED));
+    }
+
+    @Test
+    void aStackRunsItsBuildWithoutSharingARegistrysName() {
+        lab.ok("stack deploy --build --builder buildah -c - s", "services: {a: {image: 'r.test/a:1', build: base}}");
+
+        assertThat(lab.shares).map(ShareImageRequest::getName).containsExactly("s_a:latest");
+        assertThat(lab.deployedImages()).containsOnly("r.test/a:1@" + BuildLab.SHARED);
     }
 
     @Test
