@@ -42,6 +42,16 @@ class VariablesTest {
     }
 
     @Test
+    void refusesASourceWhoseValueInAnEnvFileLacksAVariable() {
+        var stack = Stacks.of("services: {a: {image: a, volumes: ['${DATA}:/d'], environment: {A: $DATA}}}")
+                .envFiles("/a.env")
+                .file("/a.env", "ROOT=${BASE}/\nDATA=${ROOT}");
+
+        assertThat(stack.problems()).contains("needs a variable", "${BASE:-}", "BASE is not set in the value of DATA");
+        assertThat(stack.with("DATA", "/srv").specs().getServicesCount()).isOne();
+    }
+
+    @Test
     void acceptsAnUnsetVariableThatMayBeEmptyOrIsNotUsed() {
         var stack = Stacks.of(
                 "services: {a: {image: '${X:-}app', volumes: ['/a:/d$RO']}, b: {image: '${X}b'}, c: {image: '${X}c', profiles: [p]}}",

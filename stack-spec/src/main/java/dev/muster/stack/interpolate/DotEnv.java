@@ -37,6 +37,9 @@ public final class DotEnv {
     /** The file's variables so far, plus those of the environment, which take precedence. */
     private final Map<String, String> known;
 
+    /** For each variable whose value lacks another one, the name of that one. */
+    private final Map<String, String> lacking = new HashMap<>();
+
     private int at;
     private int mistakes;
 
@@ -55,21 +58,31 @@ public final class DotEnv {
     }
 
     /**
-     * The variables in their order. A variable used in a value is looked up in the environment first, then in the
-     * earlier lines of the file.
+     * A variable used in a value is looked up in the environment first, then in the earlier lines of the file.
      */
-    public static List<EnvLines.Variable> read(
+    public static DotEnv read(
             String file, byte[] bytes, Map<String, String> environment, Problems problems, Problems warnings) {
         var reading =
                 new DotEnv(file, SourceText.decode(file, bytes, problems).orElse(""), environment, problems, warnings);
         reading.read();
-        return reading.variables;
+        return reading;
+    }
+
+    /** In their order. */
+    public List<EnvLines.Variable> variables() {
+        return variables;
+    }
+
+    /** The variable that is not set, and is missing in the value of this one. */
+    public Optional<String> lackedBy(String name) {
+        return Optional.ofNullable(lacking.get(name));
     }
 
     /** The variables that have a value, for a caller that does not report mistakes. */
     public static Map<String, String> values(byte[] bytes, Map<String, String> environment) {
         Map<String, String> values = new HashMap<>();
         read("", bytes, environment, new Problems(), new Problems())
+                .variables()
                 .forEach(variable -> variable.value().ifPresent(value -> values.put(variable.name(), value)));
         return values;
     }
@@ -85,6 +98,7 @@ public final class DotEnv {
             }
             at = name.end();
             String key = name.group(1);
+            lacking.remove(key);
             Optional<String> value = name.group(2) == null ? Optional.empty() : Optional.of(value(key));
             variables.add(new EnvLines.Variable(position(), key, value));
             if (value.isPresent()) {
@@ -201,6 +215,11 @@ public final class DotEnv {
         String hint = "to keep a $, put single quotes around the value";
         switch (Template.substitute(value, known, Dialect.COMPOSE)) {
             case Template.Outcome.Text filled -> {
+                filled.variables()
+                        .forEach((other, found) -> (found == Template.Found.MISSING
+                                        ? Optional.of(other)
+                                        : lackedBy(other).filter(_ -> !environment.containsKey(other)))
+                                .ifPresent(unset -> lacking.put(name, unset)));
                 if (filled.variables().containsValue(Template.Found.MISSING)) {
                     warnings.add(
                             position(),

@@ -24,13 +24,21 @@ public final class Interpolation {
     private static final Set<String> COMPOSE_SECTIONS = Set.of("name", "include");
 
     private final Map<String, String> environment;
+    private final Map<String, String> lacking;
     private final Dialect dialect;
     private final Problems problems;
     private final Problems warnings;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> warnedOf = new TreeSet<>();
 
-    public Interpolation(Map<String, String> environment, Dialect dialect, Problems problems, Problems warnings) {
+    /** @param lacking for each variable whose value lacks another one, the name of that one */
+    public Interpolation(
+            Map<String, String> environment,
+            Map<String, String> lacking,
+            Dialect dialect,
+            Problems problems,
+            Problems warnings) {
+        this.lacking = lacking;
         this.environment = environment;
         this.dialect = dialect;
         this.problems = problems;
@@ -116,7 +124,10 @@ public final class Interpolation {
                 variables.forEach((name, found) -> {
                     if (found == Template.Found.MISSING) {
                         missing(name, scalar.at());
-                        requireSet(name, scalar, path);
+                        requireSet(name, name, scalar, path);
+                    } else if (lacking.containsKey(name)) {
+                        problems.remark(scalar.at(), lacking.get(name) + " is not set in the value of " + name);
+                        requireSet(name, lacking.get(name), scalar, path);
                     }
                 });
                 yield new Value.Scalar(scalar.at(), text, scalar.written());
@@ -125,7 +136,7 @@ public final class Interpolation {
     }
 
     /** With an empty string, these would still be valid, but mean another directory, volume, image or port. */
-    private void requireSet(String name, Value.Scalar scalar, List<String> path) {
+    private void requireSet(String name, String unset, Value.Scalar scalar, List<String> path) {
         String place = path.size() < 3 ? "" : path.getFirst() + " " + String.join(".", path.subList(2, path.size()));
         String what = switch (place) {
             case "services image" -> "the image";
@@ -145,8 +156,8 @@ public final class Interpolation {
             problems.addIfUsed(new Problem(
                     scalar.at(),
                     what + " needs a variable",
-                    "set it, or write ${" + name + ":-} if it may be empty",
-                    Optional.of(new Problem.MissingVariable(name))));
+                    "set it, or write ${" + unset + ":-} if it may be empty",
+                    Optional.of(new Problem.MissingVariable(unset))));
         }
     }
 

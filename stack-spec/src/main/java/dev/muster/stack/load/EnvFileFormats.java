@@ -93,7 +93,7 @@ final class EnvFileFormats {
             this.raw = raw;
             this.variables = raw
                     ? EnvLines.read(file, bytes, problems, warnings)
-                    : DotEnv.read(file, bytes, known, problems, warnings);
+                    : DotEnv.read(file, bytes, known, problems, warnings).variables();
         }
 
         Reading take(LoadContext context) {

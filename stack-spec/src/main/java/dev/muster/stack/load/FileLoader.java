@@ -67,8 +67,12 @@ record FileLoader(LoadContext context, boolean interpolate) {
         if (!interpolate) {
             return document;
         }
-        var interpolation =
-                new Interpolation(context.variables().all(), context.dialect(), context.problems(), notices);
+        var interpolation = new Interpolation(
+                context.variables().all(),
+                context.variables().lacking(),
+                context.dialect(),
+                context.problems(),
+                notices);
         Value result = interpolation.apply(document);
         context.variables().used(interpolation.names());
         context.variables().reportUnread(interpolation.names(), context.problems());

@@ -8,6 +8,7 @@ import dev.muster.stack.interpolate.DotEnv;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +27,22 @@ public final class Variables {
     private final Map<String, String> callers;
     private final Map<String, String> all;
     private final List<Problem> unread;
+
+    /** For each variable of a file whose value lacks another one, the name of that one. */
+    private final Map<String, String> lacking;
+
     private final Set<String> names = new TreeSet<>();
 
     /** Shared with the variables of included files, which are made from these. */
     private final Set<String> asked;
 
     private Variables(
-            Map<String, String> callers, Map<String, String> others, List<Problem> unread, Set<String> asked) {
+            Map<String, String> callers,
+            Map<String, String> others,
+            List<Problem> unread,
+            Map<String, String> lacking,
+            Set<String> asked) {
+        this.lacking = lacking;
         this.asked = asked;
         this.callers = callers;
         this.all = new LinkedHashMap<>(others);
@@ -41,7 +51,7 @@ public final class Variables {
     }
 
     public static Variables of(Map<String, String> callers) {
-        return new Variables(callers, Map.of(), List.of(), new TreeSet<>());
+        return new Variables(callers, Map.of(), List.of(), Map.of(), new TreeSet<>());
     }
 
     /** Adds the variables of these files. Later files override earlier ones. */
@@ -55,6 +65,7 @@ public final class Variables {
     /** The same, with the given places for problems and warnings. */
     public Variables with(List<String> paths, FileReader files, Problems problems, Problems warnings) {
         Map<String, String> others = new LinkedHashMap<>();
+        Map<String, String> incomplete = new HashMap<>(lacking);
         for (String path : paths) {
             try {
                 byte[] bytes = files.envFile(path, MAX_BYTES);
@@ -63,14 +74,21 @@ public final class Variables {
                 }
                 Map<String, String> known = new LinkedHashMap<>(others);
                 known.putAll(all);
-                // A bare name refers to the caller's variable, which is already known.
-                DotEnv.read(path, bytes, known, problems, warnings)
-                        .forEach(variable -> variable.value().ifPresent(value -> others.put(variable.name(), value)));
+                var file = DotEnv.read(path, bytes, known, problems, warnings);
+                for (var variable : file.variables()) {
+                    // A bare name refers to the caller's variable, which is already known.
+                    if (variable.value().isPresent() && !all.containsKey(variable.name())) {
+                        others.put(variable.name(), variable.value().get());
+                        incomplete.compute(
+                                variable.name(),
+                                (name, _) -> file.lackedBy(name).orElse(null));
+                    }
+                }
             } catch (IOException failure) {
                 problems.addUnread(Position.start(path), LoadContext.reason(path, failure), path, failure);
             }
         }
-        return new Variables(all, others, unread, asked);
+        return new Variables(all, others, unread, incomplete, asked);
     }
 
     /**
@@ -94,7 +112,7 @@ public final class Variables {
         }
         Variables result = with(List.of(path), context.files(), mistakes, mistakes);
         context.warn(mistakes);
-        return new Variables(result.callers, result.all, encoding.all(), asked);
+        return new Variables(result.callers, result.all, encoding.all(), result.lacking, asked);
     }
 
     /**
@@ -110,6 +128,10 @@ public final class Variables {
     /** All variables, for templates. */
     Map<String, String> all() {
         return Map.copyOf(all);
+    }
+
+    Map<String, String> lacking() {
+        return lacking;
     }
 
     /** The caller's value of a variable, ignoring env files. */
