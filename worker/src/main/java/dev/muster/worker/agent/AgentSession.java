@@ -16,6 +16,7 @@ import dev.muster.api.ReportVolumesRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
+import dev.muster.api.TaskState;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.service.TaskStates;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /**
  * One session with one manager, from registration to the first failure. Session messages, heartbeats, assignments,
@@ -301,17 +303,30 @@ final class AgentSession {
     private void sendStatuses(String sessionId) throws InterruptedException {
         while (true) {
             var batch = parts.outbox().next();
-            if (batch.stream()
-                    .anyMatch(update -> TaskStates.terminal(update.getStatus().getState()))) {
-                // A program may write only when it stops, and its successor must then wait for those files.
-                var volumes = parts.node().volumes();
-                volumes.reporter().flushFirstFiles(volumes.used(), VOLUME_REPORT_TIMEOUT);
-            }
+            reportFirstFiles(batch);
             var request =
                     UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId).addAllUpdates(batch);
             link.call(CALL_TIMEOUT, manager -> manager.updateTaskStatus(request.build()));
             parts.outbox().sent(batch);
         }
+    }
+
+    /**
+     * The managers must know of a task's first files before it gets clients, in case its node fails then. And a program may
+     * write only when it stops: its successor must wait for those files.
+     */
+    private void reportFirstFiles(List<UpdateTaskStatusRequest.Update> batch) throws InterruptedException {
+        var volumes = parts.node().volumes();
+        boolean ends = batch.stream()
+                .anyMatch(update -> TaskStates.terminal(update.getStatus().getState()));
+        var running = batch.stream()
+                .filter(update -> update.getStatus().getState() == TaskState.TASK_RUNNING)
+                .map(UpdateTaskStatusRequest.Update::getTaskId)
+                .collect(Collectors.toSet());
+        var names = volumes.used().stream()
+                .filter(name -> ends || volumes.users(name).stream().anyMatch(running::contains))
+                .collect(Collectors.toSet());
+        volumes.reporter().flushFirstFiles(names, VOLUME_REPORT_TIMEOUT);
     }
 
     private void sendAttachments(String sessionId, Node stored) throws InterruptedException {
