@@ -7,6 +7,7 @@ import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.FoundMount;
+import dev.muster.api.GlobalMode;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedMode;
@@ -16,6 +17,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.VolumeListStatus;
 import dev.muster.api.VolumeOptions;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeNeeds;
@@ -351,6 +353,25 @@ class DataPlacesTest {
         storage.run(Duration.ofMinutes(1));
 
         assertThat(storage.task("export").getNodeId()).isEqualTo(home);
+    }
+
+    @Test
+    void aGlobalServiceKeepsItsImageVolumeOnEachNode() {
+        storage.deploy(Storage.IMAGE_VOLUME.spec("db", 1).setGlobal(GlobalMode.getDefaultInstance()));
+        run(Storage.IMAGE_VOLUME);
+        var nodes = running().stream().map(Task::getNodeId).toList();
+
+        cluster.update("db", spec -> spec.setTask(spec.getTask().toBuilder().setForceUpdate(1)));
+        storage.run(Duration.ofMinutes(2));
+
+        assertThat(running()).hasSizeGreaterThan(1).map(Task::getNodeId).containsExactlyInAnyOrderElementsOf(nodes);
+        assertThat(running()).allSatisfy(task -> {
+            assertThat(DataPlaces.assigned(cluster.state(), task).getKeepsVolumesOf())
+                    .isEqualTo(task.getId());
+            assertThat(ServiceMounts.of(cluster.state().revision(task)))
+                    .map(Mount::getSource)
+                    .containsExactly(KEPT);
+        });
     }
 
     @Test

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The mounts that a service's tasks have: those of the spec, and the volumes that are kept for its only task in the place of
- * anonymous ones, such as an image's VOLUME. Pure.
+ * The mounts that a service's tasks have: those of the spec, and the volumes that are kept for its only task on a node in
+ * the place of anonymous ones, such as an image's VOLUME. Pure.
  */
 public final class ServiceMounts {
     /** The label of a kept volume, with the name of its service. */
@@ -101,7 +101,7 @@ public final class ServiceMounts {
 
     /** Whether the service's anonymous volumes are kept. Each run of a job, and each of several replicas, begins with new ones. */
     public static boolean keepsVolumes(ServiceSpec spec) {
-        return Replicas.isReplicated(spec) && !mayHaveSeveralTasks(spec);
+        return !Replicas.isJob(spec) && !mayHaveSeveralTasks(spec);
     }
 
     /** Whether it has several tasks at a time, or autoscaling can start them. Those of a global service do not count. */

@@ -13,6 +13,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.api.label.FailoverLabel;
+import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.api.volume.ServiceMounts;
@@ -21,6 +22,7 @@ import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.object.ObjectKey;
+import dev.muster.manager.state.object.Slot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +106,8 @@ public final class DataPlaces {
     /** The tasks that have run in the slot, newest first. Empty while it is open which slot stays after scaling down. */
     public static Stream<Task> started(ClusterState state, Service service, long slot) {
         var spec = service.getSpec();
-        boolean onlySlot = HomeVolumes.hasOneTaskOnNode(spec) && !ReplicaIdentity.has(spec.getTask());
+        boolean onlySlot =
+                Replicas.isGlobal(spec) || (HomeVolumes.hasOneTaskOnNode(spec) && !ReplicaIdentity.has(spec.getTask()));
         var tasks = onlySlot ? state.tasksByService(service.getId()) : state.tasksBySlot(service.getId(), slot);
         var staying = tasks.stream()
                 .filter(task -> SlotVolumes.hasStarted(task) && task.getDesiredState() != TaskState.TASK_REMOVE)
@@ -159,7 +162,8 @@ public final class DataPlaces {
     /** A kept volume that the service does not name yet. Once it does, the rules for local volumes apply. */
     private static Optional<DataPlace> unrecorded(ClusterState state, Service service) {
         return keptVolumes(state, service).stream()
-                .filter(volume -> !service.getKeptVolumesList().contains(volume))
+                .filter(volume -> !service.getSpec().hasGlobal()
+                        && !service.getKeptVolumesList().contains(volume))
                 .flatMap(volume -> started(state, service, 1)
                         .limit(1)
                         .filter(task ->
@@ -193,6 +197,15 @@ public final class DataPlaces {
                 .findFirst();
     }
 
+    /** The slot's last task, if it has left anonymous volumes on the task's node. A global service has a slot on each node. */
+    private static Optional<Task> predecessor(ClusterState state, Service service, Task task) {
+        var earlier = service.getSpec().hasGlobal()
+                ? state.tasksBySlot(Slot.filed(task)).stream().filter(SlotVolumes::hasStarted)
+                : started(state, service, task.getSlot());
+        return earlier.max(Comparator.comparing(TaskTimes::created))
+                .filter(last -> last.getNodeId().equals(task.getNodeId()) && hasAnonymousVolumes(last));
+    }
+
     private static boolean hasAnonymousVolumes(Task task) {
         return task.getStatus().getContainer().getAnonymousVolumesCount() > 0;
     }
@@ -210,9 +223,7 @@ public final class DataPlaces {
         }
         var told = task.toBuilder();
         if (ServiceMounts.keepsVolumes(service.getSpec())) {
-            told.setKeepsVolumesOf(started(state, service, task.getSlot())
-                    .findFirst()
-                    .filter(last -> starts && last.getNodeId().equals(task.getNodeId()) && hasAnonymousVolumes(last))
+            told.setKeepsVolumesOf((starts ? predecessor(state, service, task) : Optional.<Task>empty())
                     .orElse(task)
                     .getId());
         }
@@ -234,7 +245,8 @@ public final class DataPlaces {
         var constraints = Constraints.of(revision.getTask().getPlacement().getConstraintsList());
         String why;
         if (node.isEmpty()) {
-            why = "was removed";
+            why =
+                    "was removed; if its host has joined again, add a constraint for the new node before you forget the old one";
         } else if (NodeEligibility.isDown(node)) {
             why = "is down; start it to go on without loss";
         } else if (node.get().getSpec().getAvailability() == Availability.AVAILABILITY_DRAIN) {
