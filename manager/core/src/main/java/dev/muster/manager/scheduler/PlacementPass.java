@@ -153,7 +153,10 @@ final class PlacementPass {
             }
             var homes = new VolumeHomes(state, group, task);
             var waitedFor = homes.nodes();
-            var obstacle = homes.obstacle();
+            var obstacle = homes.obstacle()
+                    .or(() -> waitedFor.isEmpty()
+                            ? sharers.obstacle(group.revision(), task.getSlot())
+                            : Optional.empty());
             if (obstacle.isPresent()) {
                 explain(List.of(task), obstacle.get());
             } else if (waitedFor.isEmpty()) {

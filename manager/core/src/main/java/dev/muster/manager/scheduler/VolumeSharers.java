@@ -1,15 +1,19 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.Explained;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.api.volume.ServiceMounts;
+import dev.muster.manager.service.fit.FilterDetails;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
 import java.util.ArrayList;
@@ -67,6 +71,32 @@ final class VolumeSharers {
         if (!volumes.isEmpty()) {
             placed.put(new Key(serviceId, volumes), nodeId);
         }
+    }
+
+    /**
+     * Why a task without data of its own waits for its last node: it shares a volume with a task that has to. Once either had
+     * written to it elsewhere, they would never see each other's files again.
+     */
+    Optional<Explained> obstacle(ServiceRevision revision, long slot) {
+        var volumes = names(revision, slot);
+        if (volumes.isEmpty()) {
+            return Optional.empty();
+        }
+        var last = node(state.service(revision.getServiceId()).orElseThrow(), slot, volumes)
+                .flatMap(state::node);
+        return last.flatMap(node -> FilterDetails.unavailability(node)
+                .flatMap(why -> of(revision, slot, volumes).stream()
+                        .filter(other -> other.nodeId().equals(Optional.of(node.getId())))
+                        .flatMap(other -> other.volumes().stream())
+                        .filter(name -> VolumeRecords.on(state, name, node.getId())
+                                .filter(volume -> volume.getOwnersCount() > 0)
+                                .isPresent())
+                        .findFirst()
+                        .map(name -> Explained.of(
+                                Code.VOLUME_ELSEWHERE,
+                                name,
+                                "it shares a volume with a service that waits for volume " + name + " on "
+                                        + FilterDetails.name(node) + ", " + why))));
     }
 
     /** First those that share these volumes, then those that share other volumes with them, and so on. */

@@ -145,6 +145,38 @@ class WaitingForDataTest extends DiskScenario {
         assertThat(cluster.state().volumeIndex().homedOn("node1")).containsOnlyKeys(id);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyVolumeIsNotPartedFromTheServiceThatSharesIt(boolean removesOther) {
+        var shared = new Simulation(1);
+        shared.nodes(3);
+        var database = service("single", Map.of());
+        Specs.addVolume(database, "uploads", "/uploads");
+        shared.create(database);
+        shared.create(mounting(Specs.replicated("web", 1), "uploads", Map.of()));
+        shared.run(Duration.ofMinutes(1));
+        var home = shared.tasks("db").getFirst().getNodeId();
+        FilledVolumes.on(shared.state(), home, shared.now(), MEMBERS).forEach(shared::commit);
+        shared.run(Duration.ofSeconds(5));
+
+        shared.availability(home, Availability.AVAILABILITY_DRAIN);
+        shared.run(Duration.ofMinutes(2));
+        assertThat(shared.tasks("web")).noneMatch(TaskStates::runs);
+        assertThat(shared.tasks("web"))
+                .anyMatch(task -> task.getStatus().getErr().contains("waits for volume " + MEMBERS));
+
+        if (removesOther) {
+            shared.remove("db");
+        } else {
+            shared.availability(home, Availability.AVAILABILITY_ACTIVE);
+        }
+        shared.run(Duration.ofMinutes(2));
+        assertThat(shared.tasks("web"))
+                .filteredOn(TaskStates::runs)
+                .singleElement()
+                .matches(task -> task.getNodeId().equals(home) != removesOther);
+    }
+
     @Test
     void aNumberedReplicaFollowsItsDiskAfterItsNodeWasRemoved() {
         var host = deploy(service("numbered", Map.of()));
