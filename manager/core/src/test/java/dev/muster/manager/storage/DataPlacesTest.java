@@ -9,6 +9,7 @@ import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.FoundMount;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.Mount;
+import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ServiceSpec;
@@ -146,6 +147,17 @@ class DataPlacesTest {
 
         forget("/srv/db@db");
         assertThat(said.get()).isEmpty();
+    }
+
+    @Test
+    void aVolumeIsNotMovedAwayFromItsTasksDirectory() {
+        var spec = Storage.LOCAL_DIRECTORY.spec("db", 1);
+        Specs.addVolume(spec, "files", "/files");
+        deploy(Storage.LOCAL_DIRECTORY, spec);
+
+        assertThatThrownBy(() -> storage.calls.move(
+                        MoveVolumeRequest.newBuilder().setName("files").build()))
+                .hasMessageContaining("muster volume forget /srv/db@db");
     }
 
     @Test
