@@ -33,7 +33,7 @@ public final class Consequences {
     private Consequences() {}
 
     /** Losses first. What several services cause is said once. */
-    public static List<Consequence> between(ClusterState before, ClusterState after) {
+    public static List<Consequence> between(ClusterState before, ClusterState after, Instant now) {
         var changes = before.differingIds(after, Kind.KIND_SERVICE).stream()
                 .flatMap(id -> ServiceChange.of(before, after, id).stream())
                 .sorted(Comparator.comparing(ServiceChange::name))
@@ -42,7 +42,7 @@ public final class Consequences {
         all.addAll(new CopyConsequences(before, after, changes).list());
         all.addAll(PortConsequences.of(changes));
         for (var change : changes) {
-            all.addAll(new SecondWriters(before, after, change).list());
+            all.addAll(new SecondWriters(before, after, change, now).list());
             all.addAll(new RouteConsequences(before.routes(), after, change).list());
             if (change.removes()) {
                 all.add(change.loss(
@@ -62,7 +62,7 @@ public final class Consequences {
 
     /** For changes that were decided on this state. */
     public static List<Consequence> of(ClusterState state, ChangeSetBuilder changes) {
-        return changes.writes(Kind.KIND_SERVICE) ? between(state, changes.appliedTo(state)) : List.of();
+        return changes.writes(Kind.KIND_SERVICE) ? between(state, changes.appliedTo(state), changes.at()) : List.of();
     }
 
     /** What it would mean to remove these services together. */

@@ -175,9 +175,10 @@ final class MountConsequences {
 
     private Optional<Consequence> removed(ServiceChange change, Mounted old) {
         if (ServiceMounts.isKept(old.mount())) {
-            var text = "the files of " + change.name() + " in " + old.mount().getTarget()
-                    + " stay for a week, in volume " + old.name();
-            return Optional.of(change.note(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
+            var text =
+                    "the files of " + change.name() + " in " + old.mount().getTarget() + " stay for a week, in volume "
+                            + old.name() + ". A new service starts without them, unless it mounts that volume";
+            return Optional.of(change.loss(Consequence.Type.VOLUME_UNMOUNTED, old.name(), text))
                     .filter(_ -> UnseenLosses.hasData(before, old.name()));
         }
         return !old.isVolume() || takenOver.contains(old.name()) ? Optional.empty() : unused(change, old);

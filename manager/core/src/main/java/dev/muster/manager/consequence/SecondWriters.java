@@ -5,7 +5,9 @@ import dev.muster.api.DataPlace;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
+import dev.muster.api.Node;
 import dev.muster.api.Service;
+import dev.muster.api.Timestamps;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.service.Canaries;
@@ -21,14 +23,21 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.query.StackDeploys;
+import dev.muster.manager.text.Words;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which data gets a writer beside its only one: a further replica, a canary, or the same program as another service. Pure. */
-record SecondWriters(ClusterState before, ClusterState after, ServiceChange change) {
+/** Which data gets a writer beside its only one: a further replica, a canary, a task on another node, or the same program as
+ * another service. Pure. */
+record SecondWriters(ClusterState before, ClusterState after, ServiceChange change, Instant now) {
     /** Bounds the work for one mount, also if thousands of services name the same data. */
     private static final int MAX_OTHERS = 64;
+
+    /** Docker's client sends a file service by service. What it has created this recently is from the same file. */
+    private static final Duration ONE_DEPLOY = Duration.ofSeconds(5);
 
     List<Consequence> list() {
         if (change.removes()) {
@@ -37,7 +46,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
         return DataMount.of(SpecChange.revision(change.after()), 1).stream()
                 .filter(data -> !data.isScratch()
                         && !data.allowsSeveralWriters(change.after().getSpec()))
-                .flatMap(data -> ofOwnTasks(data).or(() -> ofOtherService(data)).stream()
+                .flatMap(data -> ofOwnTasks(data).or(() -> ofOtherNodes(data)).or(() -> ofOtherService(data)).stream()
                         .map(text -> change.refused(
                                 change.loss(Consequence.Type.SECOND_WRITER, data.name(), text), way(data))))
                 .toList();
@@ -66,16 +75,42 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
         });
     }
 
-    /** The services of one stack share what its author wants. What is left of an earlier file, the deploy checks. */
+    /** A global service whose constraints allow one node has a single task, like any other service. */
+    private Optional<String> ofOtherNodes(DataMount data) {
+        if (change.creates() || !change.after().getSpec().hasGlobal()) {
+            return Optional.empty();
+        }
+        var were = matching(change.before());
+        if (were.size() != 1) {
+            return Optional.empty();
+        }
+        var are = matching(change.after());
+        var others = are.stream()
+                .filter(id -> !were.contains(id))
+                .map(id -> NodeName.of(before, id))
+                .toList();
+        return onlyWriter(change.before(), data.name())
+                .filter(node -> node.isEmpty() ? are.size() > 1 : !others.isEmpty())
+                .map(node -> change.name() + " would start on " + Words.few(others)
+                        + (node.isEmpty() ? ", as a further writer to " : ", without its data in ") + data.title());
+    }
+
+    private List<String> matching(Service service) {
+        var constraints =
+                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        return before.nodes().values().stream()
+                .filter(constraints::matches)
+                .map(Node::getId)
+                .toList();
+    }
+
     private Optional<String> ofOtherService(DataMount data) {
         if (!change.creates()
                 && DataMount.of(SpecChange.revision(change.before()), 1).stream()
                         .anyMatch(had -> had.name().equals(data.name()))) {
             return Optional.empty();
         }
-        var stack = StackDeploys.stackOf(change.after());
-        var constraints =
-                Constraints.of(change.after().getSpec().getTask().getPlacement().getConstraintsList());
+
         return Stream.concat(
                         before.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).keySet().stream(),
                         DataPlaces.named(before, data.name()).map(DataPlace::getServiceId))
@@ -84,19 +119,33 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                 .flatMap(id -> after.service(id).stream())
                 .filter(other -> !other.getPendingDelete()
                         && !other.hasStopped()
-                        && Replicas.isReplicated(other.getSpec())
-                        && Replicas.of(other.getSpec()) > 0)
-                .filter(other ->
-                        (stack.isEmpty() || !stack.equals(StackDeploys.stackOf(other))) && runsTheSame(other, data))
+                        && (other.getSpec().hasGlobal()
+                                ? matching(other).size() == 1
+                                : Replicas.isReplicated(other.getSpec()) && Replicas.of(other.getSpec()) > 0))
+                .filter(other -> runsTheSame(other, data) && !isInSameFile(other))
                 .filter(other -> onlyWriter(other, data.name())
-                        .filter(node -> node.isEmpty()
-                                || before.node(node)
-                                        .filter(constraints::matches)
-                                        .isPresent())
+                        .filter(node ->
+                                node.isEmpty() || matching(change.after()).contains(node))
                         .isPresent())
                 .findFirst()
                 .map(other -> change.name() + " would write to " + data.title() + " beside " + Names.of(other)
                         + ", which runs the same program on it");
+    }
+
+    /** The services of one file share what its author wants. One that is left of an earlier file may be this one's old name. */
+    private boolean isInSameFile(Service other) {
+        var stack = StackDeploys.stackOf(other);
+        if (stack.isEmpty() || !stack.equals(StackDeploys.stackOf(change.after()))) {
+            return false;
+        }
+        return StackDeploys.of(after, stack).stream()
+                .findFirst()
+                .filter(deploy -> StackDeploys.withId(before, deploy.getId()).isEmpty())
+                .map(deploy -> deploy.getSpec().getServicesList().stream()
+                        .anyMatch(spec -> Names.of(spec).equalsIgnoreCase(Names.of(other))))
+                .orElseGet(() -> Timestamps.instant(other.getMeta().getCreatedAt())
+                        .plus(ONE_DEPLOY)
+                        .isAfter(now));
     }
 
     private boolean runsTheSame(Service other, DataMount data) {
@@ -111,10 +160,22 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                                         .equals(data.mount().getVolume().getSubpath()));
     }
 
+    /** Options make no other program: {@code postgres -c …} and {@code -c …} both start what the image starts by itself. */
     private static List<Object> program(Service service) {
         var container = service.getSpec().getTask().getContainer();
-        return List.of(
-                ImageReference.nameOf(container.getImage()), container.getCommandList(), container.getArgsList());
+        var image = ImageReference.nameOf(container.getImage());
+        var arguments = container.getArgsList();
+        boolean named = !arguments.isEmpty() && lastPart(arguments.getFirst()).startsWith(lastPart(image));
+        boolean onlyOptions = container.getCommandList().isEmpty()
+                && arguments.stream()
+                        .skip(named ? 1 : 0)
+                        .limit(1)
+                        .allMatch(word -> word.startsWith("-") || (named && word.startsWith("/")));
+        return List.of(image, container.getCommandList(), onlyOptions ? List.of() : arguments);
+    }
+
+    private static String lastPart(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     /** Where the data is, as in {@link Ownership#where}, if the service has one task, which has run on it. */
@@ -127,7 +188,10 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                 .findFirst();
     }
 
-    private static String way(DataMount data) {
+    private String way(DataMount data) {
+        if (ofOtherNodes(data).isPresent()) {
+            return "Each node has its own task of a global service. Keep its constraints, or copy the data first";
+        }
         if (ServiceMounts.isKept(data.mount())) {
             return "Several tasks can share only a named volume";
         }

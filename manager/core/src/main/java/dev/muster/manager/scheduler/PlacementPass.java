@@ -197,7 +197,7 @@ final class PlacementPass {
             var names = sharers.names(group.revision(), task.getSlot());
             var others = sharers.of(group.revision(), task.getSlot(), names);
             var place = moveTarget(task, filters)
-                    .or(() -> beside(others, filters, former))
+                    .or(() -> beside(sharers.nodes(group.revision(), others), filters, former))
                     .or(() -> atHome(homes, tree, group, filters, former))
                     .or(() -> fittingAll(group, others, filters))
                     .orElseGet(() -> best(tree, fits, filters, former));
@@ -248,17 +248,8 @@ final class PlacementPass {
                 .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home) && fits.test(home));
     }
 
-    /** The node of a task that shares a volume with this one, or the node to which its own volumes will take it. */
-    private Optional<Candidate> beside(List<Sharer> others, List<NodeFilter> filters, Optional<Task> former) {
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
-        return Stream.concat(
-                        others.stream().flatMap(other -> other.nodeId().stream()),
-                        others.stream()
-                                .flatMap(other -> other.volumes().stream())
-                                .flatMap(volume -> state.nodesWithVolume(volume).stream()))
-                .flatMap(id -> candidates.of(id).stream())
+    private Optional<Candidate> beside(Stream<String> nodeIds, List<NodeFilter> filters, Optional<Task> former) {
+        return nodeIds.flatMap(id -> candidates.of(id).stream())
                 .filter(there -> passes(filters, there, former.filter(before -> isOn(before, there))))
                 .findFirst();
     }

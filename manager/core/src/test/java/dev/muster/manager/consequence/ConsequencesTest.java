@@ -67,7 +67,7 @@ class ConsequencesTest {
     private static String said(List<Service> before, List<Service> after) {
         return String.join(
                 "; ",
-                Consequences.between(state(before), state(after)).stream()
+                Consequences.between(state(before), state(after), Instant.EPOCH).stream()
                         .map(one -> (one.getLoss() ? "! " : "") + one.getText())
                         .toList());
     }

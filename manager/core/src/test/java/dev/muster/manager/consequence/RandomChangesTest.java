@@ -79,7 +79,11 @@ class RandomChangesTest {
             }
             before = cluster.state();
             cluster.run(Duration.ofSeconds(30));
-            check(step, Way.AUTOMATIC_ROLLBACK, before, texts(Consequences.between(before, cluster.state())));
+            check(
+                    step,
+                    Way.AUTOMATIC_ROLLBACK,
+                    before,
+                    texts(Consequences.between(before, cluster.state(), cluster.now())));
         }
 
         assertThat(haveLost).as("seed %d", Seeds.FIRST).containsExactly(Way.values());

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Availability;
-import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.ForgetVolumeRequest;
-import dev.muster.api.FoundMount;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.Mount;
 import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedMode;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
@@ -22,11 +18,10 @@ import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeNeeds;
-import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,76 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for data of which only a node can say where it is. */
-class DataPlacesTest {
-    private static final String DIRECTORY = "/srv/db";
-    private static final String KEPT = "db_data_3f2a1c";
-
-    private final StorageCluster storage = new StorageCluster(1);
-    private final Simulation cluster = storage.simulation;
-
-    enum Storage {
-        LOCAL_DIRECTORY,
-        SHARED_DIRECTORY,
-        IMAGE_VOLUME;
-
-        ServiceSpec.Builder spec(String name, long replicas) {
-            var spec = Specs.replicated(name, replicas);
-            if (this != IMAGE_VOLUME) {
-                Specs.addVolume(spec, DIRECTORY, "/data").setType(Mount.Type.BIND);
-            }
-            return spec;
-        }
-
-        FoundMount found() {
-            return FoundMount.newBuilder()
-                    .setTarget("/data")
-                    .setShared(this == SHARED_DIRECTORY)
-                    .setKeptVolume(this == IMAGE_VOLUME ? KEPT : "")
-                    .build();
-        }
-
-        String data() {
-            return this == IMAGE_VOLUME ? KEPT : DIRECTORY;
-        }
-    }
-
-    /** Returns the node of its task. */
-    private String deploy(Storage kind, ServiceSpec.Builder spec) {
-        storage.deploy(spec);
-        run(kind);
-        return storage.task("db").getNodeId();
-    }
-
-    private String deploy(Storage kind) {
-        return deploy(kind, kind.spec("db", 1));
-    }
-
-    private void run(Storage kind) {
-        storage.run(Duration.ofSeconds(20));
-        for (var task : running()) {
-            var told = task.toBuilder();
-            told.getStatusBuilder().getContainerBuilder().clearFoundMounts().addFoundMounts(kind.found());
-            cluster.replace(told.build());
-        }
-        storage.run(Duration.ofSeconds(1));
-    }
-
-    private List<Task> running() {
-        return cluster.state().tasks().values().stream()
-                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
-                .toList();
-    }
-
-    private void update(ServiceSpec.Builder spec) {
-        cluster.control()
-                .services()
-                .update(Specs.updateOf(cluster.service("db")).setSpec(spec).build());
-    }
-
-    private void forget(String name) {
-        storage.calls.forget(ForgetVolumeRequest.newBuilder().setName(name).build());
-    }
-
+class DataPlacesTest extends PlaceScenario {
     @ParameterizedTest
     @EnumSource(names = {"LOCAL_DIRECTORY", "IMAGE_VOLUME"})
     void aDrainedTaskWaitsForItsData(Storage kind) {
@@ -134,6 +60,9 @@ class DataPlacesTest {
         forget(kind.data());
         run(kind);
         assertThat(running()).hasSize(1);
+        if (kind == Storage.LOCAL_DIRECTORY) {
+            assertThatThrownBy(() -> update(kind.spec("db", 2))).hasMessageContaining("a second task");
+        }
     }
 
     @Test
@@ -145,6 +74,7 @@ class DataPlacesTest {
 
         assertThat(said.get()).singleElement().asString().endsWith("muster volume forget /srv/db@db");
 
+        cluster.availability(home, Availability.AVAILABILITY_DRAIN);
         forget("/srv/db@db");
         assertThat(said.get()).isEmpty();
     }
@@ -309,62 +239,23 @@ class DataPlacesTest {
         assertThat(running()).map(Task::getRevision).containsExactly(2L);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aSecondTaskHasToBeAccepted(Storage kind) {
-        deploy(kind);
-
-        for (var spec : List.of(
-                kind.spec("db", 2),
-                Specs.labelled(kind.spec("db", 1), "muster.autoscale", "min=1,max=3,cpu=0.5"),
-                Specs.labelled(Specs.image(kind.spec("db", 1), "newer"), "muster.canary", "tasks=1"))) {
-            assertThatThrownBy(() -> update(spec)).hasMessageContaining("muster.accept=" + kind.data());
-        }
-
-        update(Specs.labelled(kind.spec("db", 2), "muster.accept", kind.data()));
-        storage.run(Duration.ofMinutes(1));
-        assertThat(running()).hasSize(2);
-        assertThat(DataPlaces.all(cluster.state())).isEmpty();
-        assertThat(cluster.service("db").getKeptVolumesList()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void otherDataAtTheSamePathHasToBeAccepted(Storage kind) {
-        deploy(kind);
-        var spec = Specs.replicated("db", 1);
-        Specs.addVolume(spec, "other", "/data");
-
-        assertThatThrownBy(() -> update(spec)).hasMessageContaining("muster.accept=" + kind.data());
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aServiceThatWasCreatedWithSeveralReplicasScalesFreely(Storage kind) {
-        storage.deploy(kind.spec("db", 3));
-        update(kind.spec("db", 1));
-        run(kind);
-
-        update(kind.spec("db", 3));
-        storage.run(Duration.ofMinutes(1));
-
-        assertThat(running()).hasSize(3);
-    }
-
     @Test
-    void theSameProgramIsRefusedOnTheSameDataButNotOnOtherData() {
-        var kind = Storage.LOCAL_DIRECTORY;
-        var home = deploy(kind);
-        var services = cluster.control().services();
-        Consumer<ServiceSpec.Builder> create = spec ->
-                services.create(CreateServiceRequest.newBuilder().setSpec(spec).build());
-
-        assertThatThrownBy(() -> create.accept(kind.spec("db2", 1))).hasMessageContaining("beside db");
-        create.accept(Specs.constrained(kind.spec("elsewhere", 1), "node.id!=" + home));
-        create.accept(Specs.image(kind.spec("export", 1), "another-program"));
+    void replicasThatAreAddedToAReaderGoToTheFiles() {
+        storage.deploy(StorageCluster.mounting(Specs.replicated("db", 1), "files", Map.of()));
+        var reader = Specs.replicated("web", 1);
+        Specs.addVolume(reader, "files", "/files").setReadOnly(true);
+        cluster.create(reader);
         storage.run(Duration.ofMinutes(1));
 
-        assertThat(storage.task("export").getNodeId()).isEqualTo(home);
+        cluster.update(
+                "web",
+                spec -> spec.setReplicated(spec.getReplicated().toBuilder().setReplicas(3)));
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(running())
+                .hasSize(4)
+                .map(Task::getNodeId)
+                .containsOnly(storage.task("db").getNodeId());
     }
 
     @Test

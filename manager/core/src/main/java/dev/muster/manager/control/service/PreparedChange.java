@@ -112,7 +112,7 @@ public final class PreparedChange {
             one.decision.decide(after, changes);
             after = changes.appliedTo(after);
         }
-        return Consequences.between(before, after);
+        return Consequences.between(before, after, all.getFirst().clock.instant());
     }
 
     /** Makes the change, unless it no longer has the plan that the user saw. */

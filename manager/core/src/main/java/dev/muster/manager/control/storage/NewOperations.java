@@ -145,7 +145,9 @@ final class NewOperations {
                     request.accept(volume);
                 }
             } catch (ControlFailure e) {
-                response.addRefusals(e.text());
+                if (!response.getRefusalsList().contains(e.text())) {
+                    response.addRefusals(e.text());
+                }
             }
         }
     }

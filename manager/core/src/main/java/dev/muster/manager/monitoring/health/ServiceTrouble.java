@@ -14,11 +14,14 @@ import dev.muster.api.service.Hooks;
 import dev.muster.api.service.ReleaseText;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.UpdateMessages;
+import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.monitoring.health.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
+import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -79,7 +82,29 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                 .or(() -> FailedChecks.trouble(state, slots))
                 .or(() -> warning(slots))
                 .or(() -> nodeProblem(state, slots))
+                .or(() -> drainedWithData(state, service))
                 .or(() -> following(service));
+    }
+
+    /** A global service wants no task on a drained node, but if it has no other node, its data is served nowhere. */
+    private static Optional<ServiceTrouble> drainedWithData(ClusterState state, Service service) {
+        if (!service.getSpec().hasGlobal() || ServiceMounts.of(service).stream().noneMatch(ServiceMounts::holdsData)) {
+            return Optional.empty();
+        }
+        var constraints =
+                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        var nodes = state.nodes().values().stream()
+                .filter(constraints::matches)
+                .limit(2)
+                .toList();
+        return nodes.stream()
+                .filter(node -> nodes.size() == 1 && NodeEligibility.isDrained(node))
+                .findFirst()
+                .map(node -> new ServiceTrouble(
+                        Timestamps.instant(node.getMeta().getUpdatedAt()),
+                        "runs nowhere",
+                        "its only node, " + NodeName.of(state, node.getId())
+                                + ", is drained, and a global service's data does not move"));
     }
 
     /** Why a hook or a canary keeps new tasks from starting. It explains more than the replicas that wait for it. */

@@ -67,7 +67,7 @@ public final class DataPlaces {
         return data.owner(service).map(owner -> data.name() + " " + owner.text());
     }
 
-    /** The record as it should be. Empty if the slot has not run on the data, or a user has given it up since. */
+    /** The record as it should be. Empty if the slot has not run on the data, or a user has given it up and its task has left. */
     public static Optional<DataPlace> of(ClusterState state, Service service, DataMount data) {
         var id = id(service, data).filter(_ -> !ServiceMounts.isKept(data.mount()));
         if (id.isEmpty()) {
@@ -76,7 +76,8 @@ public final class DataPlaces {
         var stored = stored(state, id.get());
         var known = stored.orElse(DataPlace.getDefaultInstance());
         return started(state, service, data.slot())
-                .filter(task -> TaskTimes.created(task).isAfter(Timestamps.instant(known.getForgottenAt())))
+                .filter(task -> TaskTimes.created(task).isAfter(Timestamps.instant(known.getForgottenAt()))
+                        || SlotVolumes.stays(state, task))
                 .flatMap(task -> found(state, task, data.name())
                         .map(found -> known.toBuilder()
                                 .setId(id.get())

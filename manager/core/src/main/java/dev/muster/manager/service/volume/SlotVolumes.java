@@ -12,7 +12,9 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.volume.DataCheck;
 import dev.muster.manager.service.placement.Constraints;
+import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.object.Slot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,22 @@ public final class SlotVolumes {
                 && !TaskStates.extra(task)
                 && TaskStates.reached(task, TaskState.TASK_STARTING)
                 && task.getStatus().getState() != TaskState.TASK_REJECTED;
+    }
+
+    /** Any other task says where the data was, not where it is. */
+    public static boolean runs(ClusterState state, Task task) {
+        return TaskStates.active(task)
+                && !task.getReplaceRequested()
+                && !NodeEligibility.unreachable(state.node(task.getNodeId()));
+    }
+
+    /** Whether it runs, and no drain or update is about to replace it on another node. */
+    public static boolean stays(ClusterState state, Task task) {
+        return runs(state, task)
+                && !NodeEligibility.evicts(state.node(task.getNodeId()))
+                && state.tasksBySlot(Slot.filed(task)).stream()
+                        .noneMatch(other ->
+                                TaskStates.active(other) && !other.getNodeId().equals(task.getNodeId()));
     }
 
     /** Whether no task needs this volume of a further replica any more: its service is back to one task, which has another. */

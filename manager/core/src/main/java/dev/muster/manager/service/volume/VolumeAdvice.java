@@ -112,7 +112,8 @@ public record VolumeAdvice(Volume volume, String cause, List<Way> ways) {
                         .filter(other -> other.getImplicit()
                                 && !other.getId().equals(first.getId())
                                 && other.getOwnersCount() > 0
-                                && first.getOwnersList().containsAll(other.getOwnersList())))
+                                && first.getOwnersList().containsAll(other.getOwnersList())
+                                && !SlotVolumes.services(state, other).isEmpty()))
                 .limit(MAX_NAMED)
                 .map(other -> " " + other.getId());
         return "muster volume forget " + VolumeRecords.idOn(state, name, nodeId) + others.collect(Collectors.joining());

@@ -61,7 +61,7 @@ final class RecordOwners {
         if (!hasGoneOn(task, owned)) {
             owned.forEach(name -> claim(task, name));
         }
-        if (runs(task)) {
+        if (SlotVolumes.runs(state, task)) {
             VolumeRecords.names(state.revision(task), task.getSlot())
                     .filter(name -> !owned.contains(name))
                     .forEach(name -> release(task, name));
@@ -88,22 +88,6 @@ final class RecordOwners {
                 .filter(other -> other.getDesiredState() != TaskState.TASK_READY)
                 .allMatch(other -> other.getNodeId().equals(task.getNodeId())
                         && (other.getRevision() == task.getRevision() || !SlotVolumes.hasStarted(other)));
-    }
-
-    /** Any other task says where the data was, not where it is.  */
-    private boolean runs(Task task) {
-        return TaskStates.active(task)
-                && !task.getReplaceRequested()
-                && !NodeEligibility.unreachable(state.node(task.getNodeId()));
-    }
-
-    /** Whether it runs, and no drain or update is about to replace it on another node. */
-    private boolean stays(Task task) {
-        return runs(task)
-                && !NodeEligibility.evicts(state.node(task.getNodeId()))
-                && state.tasksBySlot(Slot.filed(task)).stream()
-                        .noneMatch(other ->
-                                TaskStates.active(other) && !other.getNodeId().equals(task.getNodeId()));
     }
 
     /** Whether the service was scaled down to one task, and has not yet chosen which. */
@@ -140,8 +124,8 @@ final class RecordOwners {
         var here = here(name, nodeId);
         boolean decided = earlier.isPresent()
                 || (single && here.isEmpty() && records.get(name).isPresent());
-        if ((!runs(task) && (decided || task.getDesiredState() == TaskState.TASK_REMOVE))
-                || (here.filter(VolumeRecords::isForgotten).isPresent() && !stays(task))
+        if ((!SlotVolumes.runs(state, task) && (decided || task.getDesiredState() == TaskState.TASK_REMOVE))
+                || (here.filter(VolumeRecords::isForgotten).isPresent() && !SlotVolumes.stays(state, task))
                 || hasRivals(task, owner)) {
             return;
         }
