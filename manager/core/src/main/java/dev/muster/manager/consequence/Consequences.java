@@ -65,6 +65,16 @@ public final class Consequences {
         return changes.writes(Kind.KIND_SERVICE) ? between(state, changes.appliedTo(state), changes.at()) : List.of();
     }
 
+    /** What new labels of a node do to the data of global services. */
+    public static List<Consequence> ofNodeLabels(ClusterState state, ChangeSetBuilder changes) {
+        var after = changes.appliedTo(state);
+        return state.services().values().stream()
+                .filter(service -> service.getSpec().hasGlobal() && !service.getPendingDelete())
+                .map(service -> new ServiceChange(service.getId(), service, service))
+                .flatMap(change -> new SecondWriters(state, after, change, changes.at()).list().stream())
+                .toList();
+    }
+
     /** What it would mean to remove these services together. */
     public static List<Consequence> ofRemoval(ClusterState state, List<Service> services) {
         return ofEach(state, services, Consequences::removed);

@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which data gets a writer beside its only one: a further replica, a canary, a task on another node, or the same program as
@@ -38,6 +40,8 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     /** Docker's client sends a file service by service. What it has created this recently is from the same file. */
     private static final Duration ONE_DEPLOY = Duration.ofSeconds(5);
+
+    private static final String WRAPPERS = "(\\S*sh -c )?(exec )?((\\S*/)?(docker-)?entrypoint([.]sh)? ?)?";
 
     List<Consequence> list() {
         if (change.removes()) {
@@ -80,25 +84,29 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
         if (change.creates() || !change.after().getSpec().hasGlobal()) {
             return Optional.empty();
         }
-        var were = matching(change.before());
-        if (were.size() != 1) {
+        var were = matching(before, change.before());
+        var are = matching(after, change.after());
+        if (were.size() > 1 || were.equals(are)) {
             return Optional.empty();
         }
-        var are = matching(change.after());
-        var others = are.stream()
-                .filter(id -> !were.contains(id))
-                .map(id -> NodeName.of(before, id))
-                .toList();
-        return onlyWriter(change.before(), data.name())
-                .filter(node -> node.isEmpty() ? are.size() > 1 : !others.isEmpty())
-                .map(node -> change.name() + " would start on " + Words.few(others)
-                        + (node.isEmpty() ? ", as a further writer to " : ", without its data in ") + data.title());
+        return onlyWriter(change.before(), data.name()).flatMap(node -> {
+            var home = were.isEmpty() ? node : were.getFirst();
+            var others = are.stream()
+                    .filter(id -> !id.equals(home))
+                    .map(id -> NodeName.of(before, id))
+                    .toList();
+            if (others.isEmpty() || (node.isEmpty() && are.size() == 1)) {
+                return Optional.empty();
+            }
+            return Optional.of(change.name() + " would start on " + Words.few(others)
+                    + (node.isEmpty() ? ", as a further writer to " : ", without its data in ") + data.title());
+        });
     }
 
-    private List<String> matching(Service service) {
+    private static List<String> matching(ClusterState state, Service service) {
         var constraints =
                 Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
-        return before.nodes().values().stream()
+        return state.nodes().values().stream()
                 .filter(constraints::matches)
                 .map(Node::getId)
                 .toList();
@@ -120,32 +128,30 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                 .filter(other -> !other.getPendingDelete()
                         && !other.hasStopped()
                         && (other.getSpec().hasGlobal()
-                                ? matching(other).size() == 1
+                                ? matching(before, other).size() == 1
                                 : Replicas.isReplicated(other.getSpec()) && Replicas.of(other.getSpec()) > 0))
-                .filter(other -> runsTheSame(other, data) && !isInSameFile(other))
+                .filter(other -> runsTheSame(other, data) && !isOfSameDeploy(other))
                 .filter(other -> onlyWriter(other, data.name())
-                        .filter(node ->
-                                node.isEmpty() || matching(change.after()).contains(node))
+                        .filter(node -> node.isEmpty()
+                                || matching(after, change.after()).contains(node))
                         .isPresent())
                 .findFirst()
                 .map(other -> change.name() + " would write to " + data.title() + " beside " + Names.of(other)
-                        + ", which runs the same program on it");
+                        + ", which runs the same program on it"
+                        + (isInSameStack(other) ? ". If that is its old name, deploy with --prune" : ""));
     }
 
-    /** The services of one file share what its author wants. One that is left of an earlier file may be this one's old name. */
-    private boolean isInSameFile(Service other) {
-        var stack = StackDeploys.stackOf(other);
-        if (stack.isEmpty() || !stack.equals(StackDeploys.stackOf(change.after()))) {
-            return false;
-        }
-        return StackDeploys.of(after, stack).stream()
-                .findFirst()
-                .filter(deploy -> StackDeploys.withId(before, deploy.getId()).isEmpty())
-                .map(deploy -> deploy.getSpec().getServicesList().stream()
-                        .anyMatch(spec -> Names.of(spec).equalsIgnoreCase(Names.of(other))))
-                .orElseGet(() -> Timestamps.instant(other.getMeta().getCreatedAt())
+    /** Services that begin together are like the replicas of one: their data is made for several. */
+    private boolean isOfSameDeploy(Service other) {
+        return isInSameStack(other)
+                && Timestamps.instant(other.getMeta().getCreatedAt())
                         .plus(ONE_DEPLOY)
-                        .isAfter(now));
+                        .isAfter(now);
+    }
+
+    private boolean isInSameStack(Service other) {
+        var stack = StackDeploys.stackOf(other);
+        return !stack.isEmpty() && stack.equals(StackDeploys.stackOf(change.after()));
     }
 
     private boolean runsTheSame(Service other, DataMount data) {
@@ -160,22 +166,15 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                                         .equals(data.mount().getVolume().getSubpath()));
     }
 
-    /** Options make no other program: {@code postgres -c …} and {@code -c …} both start what the image starts by itself. */
-    private static List<Object> program(Service service) {
+    /** Options and wrappers make no other program: {@code postgres -c …} starts what the image starts by itself. */
+    private static List<String> program(Service service) {
         var container = service.getSpec().getTask().getContainer();
         var image = ImageReference.nameOf(container.getImage());
-        var arguments = container.getArgsList();
-        boolean named = !arguments.isEmpty() && lastPart(arguments.getFirst()).startsWith(lastPart(image));
-        boolean onlyOptions = container.getCommandList().isEmpty()
-                && arguments.stream()
-                        .skip(named ? 1 : 0)
-                        .limit(1)
-                        .allMatch(word -> word.startsWith("-") || (named && word.startsWith("/")));
-        return List.of(image, container.getCommandList(), onlyOptions ? List.of() : arguments);
-    }
-
-    private static String lastPart(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
+        var line = Stream.concat(container.getCommandList().stream(), container.getArgsList().stream())
+                .collect(Collectors.joining(" "));
+        var server = "(\\S*/)?" + Pattern.quote(image.substring(image.lastIndexOf('/') + 1)) + "\\S*";
+        boolean own = line.matches("(?s)" + WRAPPERS + "(" + server + "( [-/].*)?|-.*)?");
+        return List.of(image, own ? "" : line);
     }
 
     /** Where the data is, as in {@link Ownership#where}, if the service has one task, which has run on it. */
@@ -190,7 +189,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     private String way(DataMount data) {
         if (ofOtherNodes(data).isPresent()) {
-            return "Each node has its own task of a global service. Keep its constraints, or copy the data first";
+            return "Each node has its own task of a global service. Keep it on its node, or copy the data first";
         }
         if (ServiceMounts.isKept(data.mount())) {
             return "Several tasks can share only a named volume";

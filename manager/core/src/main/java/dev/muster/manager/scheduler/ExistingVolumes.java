@@ -11,11 +11,13 @@ import dev.muster.manager.service.fit.TaskGroup;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
+import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The volumes that no node may create for a task: external ones, and those that were created by hand with options which the
@@ -66,6 +68,28 @@ final class ExistingVolumes {
                                         + Words.few(state.nodesWithVolume(name).stream()
                                                 .map(id -> NodeName.of(state, id))
                                                 .toList()))));
+    }
+
+    /** The same for replicas that were added to a single task, and read the files of another service. */
+    static Optional<NodeFilter> withFilesToRead(ClusterState state, TaskGroup group) {
+        var revision = group.revision();
+        return revision.getTask().getContainer().getMountsList().stream()
+                .filter(mount -> mount.getReadOnly() && HomeVolumes.staysWhereItIs(mount))
+                .filter(_ -> state.service(group.serviceId())
+                        .filter(service -> !service.getCreatedWithSeveral()
+                                && ServiceMounts.mayHaveSeveralTasks(service.getSpec()))
+                        .isPresent())
+                .flatMap(mount -> Stream.ofNullable(state.volumes().get(mount.getSource())))
+                .filter(volume -> SlotVolumes.services(state, volume).stream()
+                        .anyMatch(owner -> !owner.equals(revision.getServiceName())))
+                .findFirst()
+                .map(volume -> new NodeFilter(
+                        Code.VOLUME_ELSEWHERE,
+                        (candidate, _) -> candidate.node().getId().equals(volume.getHome()),
+                        true,
+                        "its data is not on 1 node",
+                        "its data is not on %d nodes",
+                        (_, _) -> "all replicas read volume " + volume.getName() + " on " + volume.getHomeName()));
     }
 
     /** Whether each task needs a filter of its own. */

@@ -197,7 +197,7 @@ final class PlacementPass {
             var names = sharers.names(group.revision(), task.getSlot());
             var others = sharers.of(group.revision(), task.getSlot(), names);
             var place = moveTarget(task, filters)
-                    .or(() -> beside(sharers.nodes(group.revision(), others), filters, former))
+                    .or(() -> beside(sharers.nodes(others), filters, former))
                     .or(() -> atHome(homes, tree, group, filters, former))
                     .or(() -> fittingAll(group, others, filters))
                     .orElseGet(() -> best(tree, fits, filters, former));

@@ -147,6 +147,7 @@ final class VolumeHomes {
         var all = new ArrayList<>(filters);
         ExistingVolumes.filter(state, group).ifPresent(all::add);
         ExistingVolumes.withFiles(state, group).ifPresent(all::add);
+        ExistingVolumes.withFilesToRead(state, group).ifPresent(all::add);
         if (HomeVolumes.hasLocal(group.revision())) {
             all.add(new NodeFilter(
                     Code.NODES_UNSUITABLE,

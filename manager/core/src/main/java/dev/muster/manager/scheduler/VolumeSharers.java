@@ -7,14 +7,12 @@ import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.Volume;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.fit.FilterDetails;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.object.ObjectKey;
@@ -68,26 +66,13 @@ final class VolumeSharers {
                 .toList();
     }
 
-    /** Where a task sees the files of other services, best first: where they are, or where their volumes will take them. */
-    Stream<String> nodes(ServiceRevision revision, List<Sharer> others) {
-        return Stream.of(
-                        others.stream().flatMap(other -> other.nodeId().stream()),
-                        others.stream()
-                                .flatMap(other -> other.volumes().stream())
-                                .flatMap(volume -> state.nodesWithVolume(volume).stream()),
-                        writersNodes(revision))
-                .flatMap(nodes -> nodes);
-    }
-
-    /** The homes of the volumes that the service only reads. A service that was created with several replicas expects none. */
-    private Stream<String> writersNodes(ServiceRevision revision) {
-        return revision.getTask().getContainer().getMountsList().stream()
-                .filter(mount -> mount.getReadOnly() && HomeVolumes.staysWhereItIs(mount))
-                .filter(_ ->
-                        !state.service(revision.getServiceId()).orElseThrow().getCreatedWithSeveral())
-                .flatMap(mount -> Stream.ofNullable(state.volumes().get(mount.getSource())))
-                .filter(volume -> !SlotVolumes.services(state, volume).isEmpty())
-                .map(Volume::getHome);
+    /** Where a task sees the files of these services, best first: where they are, or where their volumes will take them. */
+    Stream<String> nodes(List<Sharer> others) {
+        return Stream.concat(
+                others.stream().flatMap(other -> other.nodeId().stream()),
+                others.stream()
+                        .flatMap(other -> other.volumes().stream())
+                        .flatMap(volume -> state.nodesWithVolume(volume).stream()));
     }
 
     /** Remembers a placement of this pass, which the state does not show yet. */

@@ -252,10 +252,12 @@ class DataPlacesTest extends PlaceScenario {
                 spec -> spec.setReplicated(spec.getReplicated().toBuilder().setReplicas(3)));
         storage.run(Duration.ofMinutes(1));
 
-        assertThat(running())
-                .hasSize(4)
-                .map(Task::getNodeId)
-                .containsOnly(storage.task("db").getNodeId());
+        var home = storage.task("db").getNodeId();
+        assertThat(running()).hasSize(4).map(Task::getNodeId).containsOnly(home);
+
+        cluster.availability(home, Availability.AVAILABILITY_DRAIN);
+        storage.run(Duration.ofMinutes(10));
+        assertThat(running()).isEmpty();
     }
 
     @Test

@@ -8,12 +8,14 @@ import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.monitoring.health.Health;
 import dev.muster.manager.node.usage.UsageView;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,7 @@ class RefusedChangesTest extends PlaceScenario {
     @CsvSource({
         "postgres, postgres -c max_connections=200, true",
         "postgres, -c max_connections=200, true",
+        "postgres, sh -c exec docker-entrypoint.sh postgres, true",
         "redis, redis-server /etc/redis.conf, true",
         "postgres, pg_dump -f /data/dump, false",
         "n8n, n8n worker, false"
@@ -101,10 +104,37 @@ class RefusedChangesTest extends PlaceScenario {
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build()));
 
         if (refused) {
-            assertThat(failure).hasMessageContaining("beside db");
+            assertThat(failure).hasMessageContainingAll("beside db", "--prune");
         } else {
             assertThat(failure).isNull();
         }
+    }
+
+    @Test
+    void aLabelOfANodeDoesNotTakeAGlobalServiceAwayFromItsData() {
+        var kind = Storage.IMAGE_VOLUME;
+        label("node2", Map.of("db", "yes"));
+        deploy(
+                kind,
+                Specs.constrained(
+                        kind.spec("db", 1).setGlobal(GlobalMode.getDefaultInstance()), "node.labels.db==yes"));
+
+        assertThatThrownBy(() -> label("node3", Map.of("db", "yes"))).hasMessageContaining("muster.accept=" + KEPT);
+        label("node3", Map.of("zone", "a"));
+        label("node2", Map.of());
+        storage.run(Duration.ofMinutes(1));
+        assertThatThrownBy(() -> label("node3", Map.of("db", "yes"))).hasMessageContaining("without its data");
+        label("node2", Map.of("db", "yes"));
+    }
+
+    private void label(String nodeId, Map<String, String> labels) {
+        var node = cluster.state().node(nodeId).orElseThrow();
+        var request = UpdateNodeRequest.newBuilder()
+                .setId(nodeId)
+                .setVersion(node.getMeta().getVersion())
+                .setSpec(node.getSpec());
+        request.getSpecBuilder().getAnnotationsBuilder().clearLabels().putAllLabels(labels);
+        cluster.control().nodes().update(request.build());
     }
 
     @ParameterizedTest

@@ -24,7 +24,9 @@ import dev.muster.api.UpdateNodeResponse;
 import dev.muster.api.label.LabelPlace;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.text.LetterCase;
+import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.control.image.Copies;
+import dev.muster.manager.control.request.ChangeReport;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
@@ -125,6 +127,12 @@ public final class Nodes {
                     .setSpecChangedAfter(node.getMeta().getVersion())
                     .build();
             changes.update(changed);
+            if (!request.getSpec()
+                    .getAnnotations()
+                    .getLabelsMap()
+                    .equals(node.getSpec().getAnnotations().getLabelsMap())) {
+                ChangeReport.requireAccepted(Consequences.ofNodeLabels(state, changes));
+            }
             return changed;
         });
         // Falls back to the node as it was written, if it has been removed since.

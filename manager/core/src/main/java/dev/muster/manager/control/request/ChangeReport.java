@@ -83,6 +83,15 @@ public final class ChangeReport {
         UnseenLosses.update(state, changes, unseen, service -> cause(changes, service));
     }
 
+    /** For a change that is not one of the services, so that only their labels can accept it. */
+    public static void requireAccepted(List<Consequence> consequences) {
+        var refused = ConsequenceLists.refused(consequences, List.of());
+        if (!refused.isEmpty()) {
+            throw ControlFailure.precondition(
+                    ConsequenceLists.refusal(refused, "Nothing was changed", byLabel(refused)));
+        }
+    }
+
     private static String byLabel(List<Consequence> refused) {
         return refused.stream()
                 .collect(Collectors.groupingBy(Consequence::getService, TreeMap::new, Collectors.toList()))

@@ -1,17 +1,14 @@
 package dev.muster.manager.control.service;
 
-import dev.muster.api.ConfigReference;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskState;
 import dev.muster.api.image.ImageReference;
 import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
@@ -19,9 +16,7 @@ import dev.muster.manager.state.object.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the services with which a spec begins to share a volume, if one of them writes to it. Pure. */
@@ -81,37 +76,6 @@ public final class NewSharers {
                 .map(Sharer::warning)
                 .distinct()
                 .toList();
-    }
-
-    /**
-     * Docker's client deploys a stack service by service, and does not say which ones are left over. Two services of one
-     * file that share an image and a volume differ at least in what they run or where, so the rest counts as a rename.
-     */
-    static void refuseRename(ClusterState state, ServiceSpec spec) {
-        var stack = spec.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "");
-        Function<Service, Optional<ServiceSpec>> started = other -> Optional.of(other.getSpec())
-                .filter(found -> StackCheck.in(stack, found.getAnnotations())
-                        && state.tasksByService(other.getId()).stream()
-                                .anyMatch(task -> task.getStatus().getState() == TaskState.TASK_RUNNING));
-        for (var sharer : stack.isEmpty() ? List.<Sharer>of() : of(state, spec, started)) {
-            if (sharer.isTwin()
-                    && HomeVolumes.hasOneTaskOnNode(spec)
-                    && work(spec).equals(work(sharer.other()))) {
-                throw sharer.refusal("Deploy with --prune, or remove " + Names.of(sharer.other()) + " first");
-            }
-        }
-    }
-
-    private static List<Object> work(ServiceSpec spec) {
-        var container = spec.getTask().getContainer();
-        return List.of(
-                container.getCommandList(),
-                container.getArgsList(),
-                Set.copyOf(container.getEnvList()),
-                container.getConfigsList().stream()
-                        .map(ConfigReference::getConfigName)
-                        .collect(Collectors.toSet()),
-                Set.copyOf(spec.getTask().getPlacement().getConstraintsList()));
     }
 
     private static Stream<Mount> mounts(ServiceSpec spec, Mount like) {

@@ -86,7 +86,7 @@ public final class Services {
             ControlFailure.check(() -> ServiceSpecCheck.check(named));
             return check(before, named, "");
         });
-        NewSharers.refuseRename(before, named);
+
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
         return new PreparedChange(

@@ -6,14 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
-import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskState;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.simulation.Specs;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -57,26 +53,6 @@ class RenameTest {
                 .startsWith("service shop_tool now shares volume shop_db with shop_db, and both write");
         assertThat(deploy(false, database, second)).isEmpty();
         assertThat(deploy(false, service("shop_dump", "restic", "/data"))).hasSize(2);
-    }
-
-    @Test
-    void dockersClientIsRefusedIfTheServicesDoTheSame() {
-        var old = fixture.service(service("shop_db", "postgres", "/data"));
-        var task = NewTasks.of(old, new SplittableRandom(1), ControlFixture.NOW)
-                .setSlot(1)
-                .setNodeId(ControlFixture.WORKER);
-        task.getStatusBuilder().setState(TaskState.TASK_RUNNING);
-        fixture.change(changes -> changes.create(task.build()));
-        var other = service("shop_tool", "postgres", "/data");
-        other.getTaskBuilder().getContainerBuilder().addArgs("vacuum");
-
-        assertThatThrownBy(() -> fixture.service(service("shop_pg", "postgres", "/data")))
-                .hasMessageContaining("looks like shop_db");
-        assertThat(fixture.control
-                        .services()
-                        .create(CreateServiceRequest.newBuilder().setSpec(other).build())
-                        .getWarningsList())
-                .anyMatch(warning -> warning.contains("now shares volume shop_db"));
     }
 
     @Test
