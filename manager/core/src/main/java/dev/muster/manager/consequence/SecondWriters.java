@@ -3,6 +3,7 @@ package dev.muster.manager.consequence;
 import dev.muster.api.Consequence;
 import dev.muster.api.DataPlace;
 import dev.muster.api.Kind;
+import dev.muster.api.Meta;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
@@ -19,6 +20,8 @@ import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.ReplicaIdentity;
+import dev.muster.manager.service.volume.VolumeOwner;
+import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.object.ObjectKey;
@@ -26,8 +29,10 @@ import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,9 +123,8 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                         .anyMatch(had -> had.name().equals(data.name()))) {
             return Optional.empty();
         }
-
         return Stream.concat(
-                        before.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).keySet().stream(),
+                        after.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).keySet().stream(),
                         DataPlaces.named(before, data.name()).map(DataPlace::getServiceId))
                 .limit(MAX_OTHERS)
                 .filter(id -> !id.equals(change.id()))
@@ -130,23 +134,49 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                         && (other.getSpec().hasGlobal()
                                 ? matching(before, other).size() == 1
                                 : Replicas.isReplicated(other.getSpec()) && Replicas.of(other.getSpec()) > 0))
-                .filter(other -> runsTheSame(other, data) && !isOfSameDeploy(other))
-                .filter(other -> onlyWriter(other, data.name())
+                .filter(other -> runsTheSame(other, data))
+                .filter(other -> (isOfSameDeploy(other) ? leftByOne(other, data) : onlyWriter(other, data.name()))
                         .filter(node -> node.isEmpty()
                                 || matching(after, change.after()).contains(node))
                         .isPresent())
                 .findFirst()
                 .map(other -> change.name() + " would write to " + data.title() + " beside " + Names.of(other)
                         + ", which runs the same program on it"
-                        + (isInSameStack(other) ? ". If that is its old name, deploy with --prune" : ""));
+                        + (isInSameStack(other)
+                                ? ". If it only gets a new name, remove the old one from the file, and deploy with --prune"
+                                : ""));
     }
 
-    /** Services that begin together are like the replicas of one: their data is made for several. */
     private boolean isOfSameDeploy(Service other) {
-        return isInSameStack(other)
-                && Timestamps.instant(other.getMeta().getCreatedAt())
-                        .plus(ONE_DEPLOY)
-                        .isAfter(now);
+        return before.service(other.getId()).isEmpty()
+                || (isInSameStack(other)
+                        && Timestamps.instant(other.getMeta().getCreatedAt())
+                                .plus(ONE_DEPLOY)
+                                .isAfter(now));
+    }
+
+    /**
+     * Services that begin together are like the replicas of one, unless their data is older, and only one of them has had it.
+     * Returns where that is, as in {@link Ownership#where}.
+     */
+    private Optional<String> leftByOne(Service other, DataMount data) {
+        var begin = before.service(other.getId())
+                .map(one -> Timestamps.instant(one.getMeta().getCreatedAt()))
+                .orElse(Instant.MAX);
+        Predicate<Meta> older = meta -> Timestamps.instant(meta.getCreatedAt()).isBefore(begin);
+        var nodes = new HashMap<String, String>();
+        VolumeRecords.named(before, data.name())
+                .filter(volume -> older.test(volume.getMeta()))
+                .forEach(volume -> volume.getOwnersList().forEach(owner -> nodes.put(owner, volume.getHome())));
+        DataPlaces.named(before, data.name())
+                .limit(MAX_OTHERS)
+                .filter(place -> place.hasFound() && older.test(place.getMeta()))
+                .forEach(place -> nodes.put(place.getOwner(), place.getFound().getShared() ? "" : place.getNodeId()));
+        var had = Stream.of(change.name(), Names.of(other))
+                .flatMap(name -> Stream.ofNullable(nodes.get(new VolumeOwner(name, "").text())))
+                .toList();
+        boolean single = data.hasSingleWriter(change.after().getSpec()) && data.hasSingleWriter(other.getSpec());
+        return had.stream().filter(_ -> single && had.size() == 1).findFirst();
     }
 
     private boolean isInSameStack(Service other) {
@@ -189,7 +219,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     private String way(DataMount data) {
         if (ofOtherNodes(data).isPresent()) {
-            return "Each node has its own task of a global service. Keep it on its node, or copy the data first";
+            return "Each node has its own data for a global service. Keep it on its node, or use a replicated service, whose volumes can move";
         }
         if (ServiceMounts.isKept(data.mount())) {
             return "Several tasks can share only a named volume";

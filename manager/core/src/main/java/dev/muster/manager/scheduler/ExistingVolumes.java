@@ -8,16 +8,15 @@ import dev.muster.api.volume.DataCheck;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.fit.NodeFilter;
 import dev.muster.manager.service.fit.TaskGroup;
+import dev.muster.manager.service.volume.AddedReplicas;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
 import dev.muster.manager.service.volume.HomeVolumes;
-import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The volumes that no node may create for a task: external ones, and those that were created by hand with options which the
@@ -52,10 +51,7 @@ final class ExistingVolumes {
     /** The same for a volume that is labeled for several writers: further replicas go to the files of the first. */
     static Optional<NodeFilter> withFiles(ClusterState state, TaskGroup group) {
         return state.service(group.serviceId())
-                .flatMap(service -> DataMount.of(group.revision(), 1).stream()
-                        .filter(data -> data.isJoined(service) && ServiceMounts.mayHaveSeveralTasks(service.getSpec()))
-                        .map(DataMount::name)
-                        .filter(name -> !state.nodesWithVolume(name).isEmpty())
+                .flatMap(service -> AddedReplicas.written(state, service, group.revision())
                         .findFirst()
                         .map(name -> new NodeFilter(
                                 Code.VOLUME_ELSEWHERE,
@@ -72,17 +68,9 @@ final class ExistingVolumes {
 
     /** The same for replicas that were added to a single task, and read the files of another service. */
     static Optional<NodeFilter> withFilesToRead(ClusterState state, TaskGroup group) {
-        var revision = group.revision();
-        return revision.getTask().getContainer().getMountsList().stream()
-                .filter(mount -> mount.getReadOnly() && HomeVolumes.staysWhereItIs(mount))
-                .filter(_ -> state.service(group.serviceId())
-                        .filter(service -> !service.getCreatedWithSeveral()
-                                && ServiceMounts.mayHaveSeveralTasks(service.getSpec()))
-                        .isPresent())
-                .flatMap(mount -> Stream.ofNullable(state.volumes().get(mount.getSource())))
-                .filter(volume -> SlotVolumes.services(state, volume).stream()
-                        .anyMatch(owner -> !owner.equals(revision.getServiceName())))
-                .findFirst()
+        return state.service(group.serviceId())
+                .flatMap(service ->
+                        AddedReplicas.read(state, service, group.revision()).findFirst())
                 .map(volume -> new NodeFilter(
                         Code.VOLUME_ELSEWHERE,
                         (candidate, _) -> candidate.node().getId().equals(volume.getHome()),

@@ -11,6 +11,7 @@ import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.api.volume.StorageOperations;
 import dev.muster.manager.service.disruption.Members;
+import dev.muster.manager.service.volume.AddedReplicas;
 import dev.muster.manager.service.volume.HomeVolumes;
 import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
@@ -34,7 +35,7 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
     /**
      * The local volumes of one slot.
      *
-     * @param single those that no other task of the service uses
+     * @param single those that no other task of the service uses, or that all its tasks follow
      * @param nodeId where its newest task is or was; empty if none had a node
      */
     public record Use(
@@ -79,6 +80,7 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                             .anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE
                                     && !JobRuns.isEarlier(service, task)))
                     .toList();
+            var followed = AddedReplicas.followed(state, service, revision);
             for (var tasks : slots.isEmpty() ? List.<Collection<Task>>of(List.of()) : slots) {
                 long slot = tasks.stream().findFirst().map(Task::getSlot).orElse(1L);
                 var use = new Use(
@@ -87,7 +89,11 @@ public record VolumeGroup(Set<String> names, List<Use> uses) {
                         slot,
                         List.copyOf(tasks),
                         VolumeRecords.names(revision, slot).distinct().toList(),
-                        HomeVolumes.exclusive(service.getSpec(), revision, slot),
+                        Stream.concat(
+                                        HomeVolumes.exclusive(service.getSpec(), revision, slot).stream(),
+                                        followed.stream())
+                                .distinct()
+                                .toList(),
                         tasks.stream()
                                 .filter(task -> !task.getNodeId().isEmpty())
                                 .max(Comparator.comparing(TaskTimes::created))

@@ -260,6 +260,28 @@ class DataPlacesTest extends PlaceScenario {
         assertThat(running()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addedReplicasMoveWithTheirVolume(boolean writes) {
+        storage.deploy(StorageCluster.mounting(Specs.replicated("db", 1), "files", Map.of()));
+        var web = Specs.image(Specs.replicated("web", 1), "web");
+        web.getAnnotationsBuilder().putAllLabels(writes ? Map.of("muster.writers", "several") : Map.of());
+        Specs.addVolume(web, "files", "/files").setReadOnly(!writes);
+        cluster.create(web);
+        storage.run(Duration.ofMinutes(1));
+        cluster.update(
+                "web",
+                spec -> spec.setReplicated(spec.getReplicated().toBuilder().setReplicas(3)));
+        storage.run(Duration.ofMinutes(1));
+
+        storage.calls.move(
+                MoveVolumeRequest.newBuilder().setName("files").setNode("node3").build());
+        storage.succeed();
+        storage.run(Duration.ofMinutes(1));
+
+        assertThat(running()).hasSize(4).map(Task::getNodeId).containsOnly("node3");
+    }
+
     @Test
     void aGlobalServiceKeepsItsImageVolumeOnEachNode() {
         storage.deploy(Storage.IMAGE_VOLUME.spec("db", 1).setGlobal(GlobalMode.getDefaultInstance()));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GlobalMode;
+import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.monitoring.health.Health;
@@ -108,6 +110,36 @@ class RefusedChangesTest extends PlaceScenario {
         } else {
             assertThat(failure).isNull();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Mount.Type.class,
+            names = {"BIND", "VOLUME"})
+    void aStackThatIsDeployedAnewGetsNoSecondWriterOnItsOldData(Mount.Type type) {
+        var spec = Specs.replicated("db", 1);
+        spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
+        Specs.addVolume(spec, type == Mount.Type.BIND ? DIRECTORY : "rows", "/data")
+                .setType(type);
+        storage.deploy(spec);
+        if (type == Mount.Type.BIND) {
+            run(Storage.LOCAL_DIRECTORY);
+        }
+        cluster.remove("db");
+        storage.run(Duration.ofMinutes(1));
+        var copy = spec.clone();
+        copy.getAnnotationsBuilder().setName("copy");
+        var deploy = ApplyStackRequest.newBuilder().setResolveImage(ApplyStackRequest.ResolveImage.NEVER);
+        deploy.getStackBuilder().setNamespace("shop").addServices(spec).addServices(copy);
+
+        assertThatThrownBy(() -> cluster.control().stacks().apply(deploy.build()))
+                .hasMessageContaining("beside db");
+
+        cluster.create(spec);
+        assertThatThrownBy(() -> cluster.control()
+                        .services()
+                        .create(CreateServiceRequest.newBuilder().setSpec(copy).build()))
+                .hasMessageContaining("beside db");
     }
 
     @Test
