@@ -180,12 +180,11 @@ class StorageIT {
         Eventually.within(
                 Shop.SOON,
                 () -> assertThat(cluster.type(3, "docker ps -aq").ok()).isEmpty());
-        for (var volume : List.of("shop_db", "shop_lite")) {
-            // A last standby copy may still be under way.
-            Eventually.within(
-                    Shop.SOON,
-                    () -> cluster.type(3, "docker volume rm " + volume).ok());
-        }
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("muster volume status").ok())
+                        .doesNotContainPattern("standby copy of .* to node"));
+        cluster.type(3, "docker volume rm shop_db shop_lite").ok();
         Eventually.within(
                 Shop.SOON,
                 () -> assertThat(shop.type("muster backup status").lines())
