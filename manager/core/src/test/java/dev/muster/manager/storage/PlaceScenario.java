@@ -1,6 +1,5 @@
 package dev.muster.manager.storage;
 
-
 import dev.muster.api.ForgetVolumeRequest;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Mount;
