@@ -4,6 +4,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.volume.ServiceMounts;
 import dev.muster.host.Sleep;
+import dev.muster.worker.image.ImageService;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,6 +14,7 @@ record MountNotes(NodeServices node, TaskProgress progress) {
 
     void prepared(Preparation preparation) {
         progress.looked(preparation.found(), List.of(), preparation.keepsVolumes());
+        preparation.imageUse().ifPresent(progress::uses);
     }
 
     void started(ContainerSpec spec) {
@@ -79,6 +81,13 @@ record MountNotes(NodeServices node, TaskProgress progress) {
         var kept = new KeptMounts(node, task).forExisting(spec);
         progress.looked(new FoundMounts(node, task).look(kept), TaskMounts.anonymous(kept), task.keepsVolumes());
         noteVolumes(kept);
+        if (!progress.status().getContainer().hasImageUse()
+                && kept.getMountsList().stream().anyMatch(ServiceMounts::holdsData)) {
+            node.images()
+                    .find(ImageService.reference(kept.getImage()))
+                    .flatMap(image -> ImageUses.of(kept, image.config()))
+                    .ifPresent(progress::uses);
+        }
         return kept;
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.worker.task;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.FoundMount;
 import dev.muster.api.Ids;
+import dev.muster.api.ImageUse;
 import dev.muster.api.Mount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Reason.Code;
@@ -157,6 +158,11 @@ final class Preparation {
 
     List<FoundMount> found() {
         return found;
+    }
+
+    Optional<ImageUse> imageUse() {
+        return ImageUses.of(
+                Objects.requireNonNull(spec), Objects.requireNonNull(image).config());
     }
 
     /** Creates the container from the gathered parts. */

@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.FoundMount;
+import dev.muster.api.ImageUse;
 import dev.muster.api.PortConfig;
 import dev.muster.api.TaskFence;
 import dev.muster.api.TaskState;
@@ -204,6 +205,12 @@ final class TaskProgress {
                 status = status.toBuilder().setContainer(next).build();
             }
         });
+    }
+
+    void uses(ImageUse use) {
+        update(() -> status = status.toBuilder()
+                .setContainer(status.getContainer().toBuilder().setImageUse(use))
+                .build());
     }
 
     void stopping() {

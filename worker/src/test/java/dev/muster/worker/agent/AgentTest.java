@@ -16,6 +16,7 @@ import static dev.muster.worker.agent.AgentLab.set;
 import static dev.muster.worker.agent.AgentLab.task;
 import static dev.muster.worker.agent.AgentLab.web;
 import static dev.muster.worker.task.TaskLab.await;
+import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,6 +25,7 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.Blob;
 import dev.muster.api.Listening;
+import dev.muster.api.Mount;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -31,6 +33,7 @@ import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.net.repair.OverlayException;
 import dev.muster.worker.task.TaskLab;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +72,24 @@ class AgentTest {
         await("acknowledged", () -> manager.acknowledged.contains(generation(1, 1)));
         assertThat(node.heard.connections).containsExactly(true);
         await("heartbeats", () -> manager.heartbeats.get() >= 2);
+    }
+
+    @Test
+    void reportsTheFirstFilesOfATaskBeforeItRuns() throws Exception {
+        var manager = node.connectedManager();
+        var spec = container();
+        spec.addMountsBuilder().setType(Mount.Type.VOLUME).setSource("rows").setTarget("/data");
+        var ready = TaskLab.task(1, TaskState.TASK_READY, spec.build());
+        manager.assign(complete(1, 1, task(ready), revision(ready)).build());
+        awaitState(manager, 1, TaskState.TASK_READY);
+        Files.writeString(
+                node.lab.volumes.inspect("rows").orElseThrow().mountpoint().resolve("row"), "1");
+
+        manager.assign(incremental(1, 2, task(TaskLab.task(1, TASK_RUNNING, spec.build())))
+                .build());
+
+        awaitState(manager, 1, TASK_RUNNING);
+        assertThat(manager.filledAtStatus.getLast()).containsExactly("rows");
     }
 
     @Test

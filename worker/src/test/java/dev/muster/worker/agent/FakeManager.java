@@ -23,6 +23,7 @@ import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.ReportVolumesRequest;
 import dev.muster.api.ReportVolumesResponse;
+import dev.muster.api.ReportedVolume;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionMessage;
@@ -52,7 +53,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -82,6 +85,11 @@ public final class FakeManager implements AutoCloseable {
 
     public final List<SessionRequest> sessions = new CopyOnWriteArrayList<>();
     public final List<UpdateTaskStatusRequest> statuses = new CopyOnWriteArrayList<>();
+    /** The volumes that were reported with files before each of those requests. */
+    public final List<Set<String>> filledAtStatus = new CopyOnWriteArrayList<>();
+
+    private final Set<String> filled = ConcurrentHashMap.newKeySet();
+
     /** What each agent said it has when it opened its assignments. */
     public final List<List<KnownTable>> known = new CopyOnWriteArrayList<>();
 
@@ -299,6 +307,7 @@ public final class FakeManager implements AutoCloseable {
                 response.onError(Status.UNAVAILABLE.withDescription("no quorum").asRuntimeException());
                 return;
             }
+            filledAtStatus.add(Set.copyOf(filled));
             statuses.add(request);
             response.onNext(UpdateTaskStatusResponse.getDefaultInstance());
             response.onCompleted();
@@ -310,6 +319,9 @@ public final class FakeManager implements AutoCloseable {
                 super.reportVolumes(request, response);
                 return;
             }
+            request.getReport().getVolumesList().stream()
+                    .filter(volume -> volume.getContent() == ReportedVolume.Content.FILLED)
+                    .forEach(volume -> filled.add(volume.getName()));
             response.onNext(ReportVolumesResponse.newBuilder().setStored(true).build());
             response.onCompleted();
         }

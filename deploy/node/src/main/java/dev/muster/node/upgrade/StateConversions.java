@@ -15,7 +15,7 @@ public final class StateConversions {
             new MissingReasons(),
             new NotificationForms(),
             new ByteOrderMarks(),
-            new SeveralReplicas());
+            new SeveralWriters());
 
     private StateConversions() {}
 }

@@ -43,6 +43,7 @@ public final class Consequences {
         all.addAll(PortConsequences.of(changes));
         for (var change : changes) {
             all.addAll(new SecondWriters(before, after, change, now).list());
+            all.addAll(new DataPaths(before, change).list());
             all.addAll(new RouteConsequences(before.routes(), after, change).list());
             if (change.removes()) {
                 all.add(change.loss(

@@ -3,7 +3,6 @@ package dev.muster.manager.consequence;
 import dev.muster.api.Consequence;
 import dev.muster.api.DataPlace;
 import dev.muster.api.Kind;
-import dev.muster.api.Meta;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Node;
@@ -13,15 +12,12 @@ import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.service.Canaries;
 import dev.muster.api.service.Replicas;
-import dev.muster.api.volume.NestedMounts;
 import dev.muster.api.volume.ServiceMounts;
-import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
+import dev.muster.manager.service.volume.GlobalData;
 import dev.muster.manager.service.volume.ReplicaIdentity;
-import dev.muster.manager.service.volume.VolumeOwner;
-import dev.muster.manager.service.volume.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.object.ObjectKey;
@@ -29,12 +25,8 @@ import dev.muster.manager.state.query.StackDeploys;
 import dev.muster.manager.text.Words;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which data gets a writer beside its only one: a further replica, a canary, a task on another node, or the same program as
@@ -45,8 +37,6 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     /** Docker's client sends a file service by service. What it has created this recently is from the same file. */
     private static final Duration ONE_DEPLOY = Duration.ofSeconds(5);
-
-    private static final String WRAPPERS = "(\\S*sh -c )?(exec )?((\\S*/)?(docker-)?entrypoint([.]sh)? ?)?";
 
     List<Consequence> list() {
         if (change.removes()) {
@@ -109,12 +99,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
     }
 
     private static List<String> matching(ClusterState state, Service service) {
-        var constraints =
-                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
-        return state.nodes().values().stream()
-                .filter(constraints::matches)
-                .map(Node::getId)
-                .toList();
+        return GlobalData.nodes(state, service).map(Node::getId).toList();
     }
 
     private Optional<String> ofOtherService(DataMount data) {
@@ -134,8 +119,8 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                         && (other.getSpec().hasGlobal()
                                 ? matching(before, other).size() == 1
                                 : Replicas.isReplicated(other.getSpec()) && Replicas.of(other.getSpec()) > 0))
-                .filter(other -> runsTheSame(other, data))
-                .filter(other -> (isOfSameDeploy(other) ? leftByOne(other, data) : onlyWriter(other, data.name()))
+                .filter(other -> runsTheSame(other, data) && !isOfSameDeploy(other))
+                .filter(other -> onlyWriter(other, data.name())
                         .filter(node -> node.isEmpty()
                                 || matching(after, change.after()).contains(node))
                         .isPresent())
@@ -155,30 +140,6 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
                                 .isAfter(now));
     }
 
-    /**
-     * Services that begin together are like the replicas of one, unless their data is older, and only one of them has had it.
-     * Returns where that is, as in {@link Ownership#where}.
-     */
-    private Optional<String> leftByOne(Service other, DataMount data) {
-        var begin = before.service(other.getId())
-                .map(one -> Timestamps.instant(one.getMeta().getCreatedAt()))
-                .orElse(Instant.MAX);
-        Predicate<Meta> older = meta -> Timestamps.instant(meta.getCreatedAt()).isBefore(begin);
-        var nodes = new HashMap<String, String>();
-        VolumeRecords.named(before, data.name())
-                .filter(volume -> older.test(volume.getMeta()))
-                .forEach(volume -> volume.getOwnersList().forEach(owner -> nodes.put(owner, volume.getHome())));
-        DataPlaces.named(before, data.name())
-                .limit(MAX_OTHERS)
-                .filter(place -> place.hasFound() && older.test(place.getMeta()))
-                .forEach(place -> nodes.put(place.getOwner(), place.getFound().getShared() ? "" : place.getNodeId()));
-        var had = Stream.of(change.name(), Names.of(other))
-                .flatMap(name -> Stream.ofNullable(nodes.get(new VolumeOwner(name, "").text())))
-                .toList();
-        boolean single = data.hasSingleWriter(change.after().getSpec()) && data.hasSingleWriter(other.getSpec());
-        return had.stream().filter(_ -> single && had.size() == 1).findFirst();
-    }
-
     private boolean isInSameStack(Service other) {
         var stack = StackDeploys.stackOf(other);
         return !stack.isEmpty() && stack.equals(StackDeploys.stackOf(change.after()));
@@ -186,25 +147,14 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
 
     private boolean runsTheSame(Service other, DataMount data) {
         return program(other).equals(program(change.after()))
-                && DataMount.of(SpecChange.revision(other), 1).stream()
-                        .anyMatch(its -> its.name().equals(data.name())
-                                && NestedMounts.same(
-                                        its.mount().getTarget(), data.mount().getTarget())
-                                && its.mount()
-                                        .getVolume()
-                                        .getSubpath()
-                                        .equals(data.mount().getVolume().getSubpath()));
+                && DataMount.of(SpecChange.revision(other), 1).stream().anyMatch(data::isAtPlaceOf);
     }
 
-    /** Options and wrappers make no other program: {@code postgres -c …} starts what the image starts by itself. */
-    private static List<String> program(Service service) {
+    /** Other spellings of a program are known only on a node: see {@link RivalWriters}. */
+    private static List<Object> program(Service service) {
         var container = service.getSpec().getTask().getContainer();
-        var image = ImageReference.nameOf(container.getImage());
-        var line = Stream.concat(container.getCommandList().stream(), container.getArgsList().stream())
-                .collect(Collectors.joining(" "));
-        var server = "(\\S*/)?" + Pattern.quote(image.substring(image.lastIndexOf('/') + 1)) + "\\S*";
-        boolean own = line.matches("(?s)" + WRAPPERS + "(" + server + "( [-/].*)?|-.*)?");
-        return List.of(image, own ? "" : line);
+        return List.of(
+                ImageReference.nameOf(container.getImage()), container.getCommandList(), container.getArgsList());
     }
 
     /** Where the data is, as in {@link Ownership#where}, if the service has one task, which has run on it. */

@@ -17,6 +17,7 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.text.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The volumes that no node may create for a task: external ones, and those that were created by hand with options which the
@@ -48,36 +49,33 @@ final class ExistingVolumes {
                 (excluded, _) -> advice(state, names, excluded.iterator().next().node())));
     }
 
-    /** The same for a volume that is labeled for several writers: further replicas go to the files of the first. */
+    /** Keeps {@link AddedReplicas} with the files that they write. */
     static Optional<NodeFilter> withFiles(ClusterState state, TaskGroup group) {
         return state.service(group.serviceId())
-                .flatMap(service -> AddedReplicas.written(state, service, group.revision())
-                        .findFirst()
-                        .map(name -> new NodeFilter(
-                                Code.VOLUME_ELSEWHERE,
-                                (candidate, _) -> state.nodesWithVolume(name)
-                                        .contains(candidate.node().getId()),
-                                true,
-                                "its data is not on 1 node",
-                                "its data is not on %d nodes",
-                                (_, _) -> "all replicas write to volume " + name + " on "
-                                        + Words.few(state.nodesWithVolume(name).stream()
-                                                .map(id -> NodeName.of(state, id))
-                                                .toList()))));
+                .flatMap(service ->
+                        AddedReplicas.written(state, service, group.revision()).findFirst())
+                .map(name -> onlyOn(state, state.nodesWithVolume(name), "all replicas write to volume " + name));
     }
 
-    /** The same for replicas that were added to a single task, and read the files of another service. */
+    /** Keeps them with the files of another service that they read. */
     static Optional<NodeFilter> withFilesToRead(ClusterState state, TaskGroup group) {
         return state.service(group.serviceId())
                 .flatMap(service ->
                         AddedReplicas.read(state, service, group.revision()).findFirst())
-                .map(volume -> new NodeFilter(
-                        Code.VOLUME_ELSEWHERE,
-                        (candidate, _) -> candidate.node().getId().equals(volume.getHome()),
-                        true,
-                        "its data is not on 1 node",
-                        "its data is not on %d nodes",
-                        (_, _) -> "all replicas read volume " + volume.getName() + " on " + volume.getHomeName()));
+                .map(volume -> onlyOn(state, Set.of(volume.getHome()), "all replicas read volume " + volume.getName()));
+    }
+
+    private static NodeFilter onlyOn(ClusterState state, Set<String> nodeIds, String why) {
+        return new NodeFilter(
+                Code.VOLUME_ELSEWHERE,
+                (candidate, _) -> nodeIds.contains(candidate.node().getId()),
+                true,
+                "its data is not on 1 node",
+                "its data is not on %d nodes",
+                (_, _) -> why + " on "
+                        + Words.few(nodeIds.stream()
+                                .map(id -> NodeName.of(state, id))
+                                .toList()));
     }
 
     /** Whether each task needs a filter of its own. */

@@ -24,6 +24,7 @@ import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FailureHistory;
 import dev.muster.manager.service.volume.DataPlaces;
+import dev.muster.manager.service.volume.GlobalData;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -133,7 +134,11 @@ final class PlacementPass {
             }
             var former = Candidate.formerOf(state, task);
             var own = candidates.of(task.getNodeId());
-            if (own.filter(candidate -> passes(filters, candidate, former)).isPresent()) {
+            var obstacle = GlobalData.obstacle(state, task);
+            if (obstacle.isPresent()) {
+                explain(List.of(task), obstacle.get());
+            } else if (own.filter(candidate -> passes(filters, candidate, former))
+                    .isPresent()) {
                 assign(group, task, own.get(), former, "scheduler confirmed task can run on preassigned node");
             } else {
                 explain(List.of(task), Explanation.of(filters, own.stream().toList(), former));

@@ -83,8 +83,8 @@ final class VolumeSharers {
     }
 
     /**
-     * Why a task without data of its own waits for its last node: it shares a volume with a task that has to. Once either had
-     * written to it elsewhere, they would never see each other's files again.
+     * Why a task waits for its last node, although it has no data of its own: it shares a volume with a task that waits there.
+     * On another node, it would no longer see that task's files.
      */
     Optional<Explained> obstacle(ServiceRevision revision, long slot) {
         var volumes = names(revision, slot);
@@ -124,7 +124,7 @@ final class VolumeSharers {
     private void add(Sharer from, long slot, Set<String> seen, List<Sharer> found) {
         var services = ServiceMounts.of(from.revision()).stream()
                 .filter(mount -> HomeVolumes.staysWhereItIs(mount) || ServiceMounts.holdsData(mount))
-                .map(Mount::getSource)
+                .map(ServiceMounts::source)
                 .flatMap(source -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, source)).values().stream()
                         .limit(MAX_SERVICES))
                 .toList();

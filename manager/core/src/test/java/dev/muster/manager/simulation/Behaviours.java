@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import dev.muster.api.ImageUse;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
@@ -18,6 +19,7 @@ public final class Behaviours {
     private static final Behaviour RUNS = new Behaviour.Runs();
 
     private final Map<String, Behaviour> images = new HashMap<>();
+    private final Map<String, ImageUse> uses = new HashMap<>();
     private Behaviour jobs = RUNS;
     private BiPredicate<String, String> lacking = (_, _) -> false;
     private Predicate<Task> starting = _ -> true;
@@ -29,6 +31,16 @@ public final class Behaviours {
     public Behaviours image(String image, Behaviour behaviour) {
         images.put(image, behaviour);
         return this;
+    }
+
+    /** What the tasks of an image report. */
+    public Behaviours using(String image, ImageUse use) {
+        uses.put(image, use);
+        return this;
+    }
+
+    Optional<ImageUse> use(SimulatedTask task) {
+        return Optional.ofNullable(uses.get(task.image()));
     }
 
     /** For the tasks of jobs whose image has no behaviour. */

@@ -154,7 +154,7 @@ public final class SimulatedAgent {
         } else if (TaskStates.terminal(state)) {
             containers.end(task.id());
         }
-        task.reach(state, surroundings.now());
+        task.reach(state, surroundings.now(), behaviours.use(task));
         if (task.wanted()) {
             surroundings.report(task);
         }

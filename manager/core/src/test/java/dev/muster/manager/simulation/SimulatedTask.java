@@ -1,5 +1,6 @@
 package dev.muster.manager.simulation;
 
+import dev.muster.api.ImageUse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -9,6 +10,7 @@ import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** One task in the journal of a {@link SimulatedAgent}: what the managers want of it, and how far it has come. */
 public final class SimulatedTask {
@@ -72,11 +74,10 @@ public final class SimulatedTask {
         return !wanted || !TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
-    void reach(TaskState state, Instant now) {
-        status = TaskStatus.newBuilder()
-                .setState(state)
-                .setTimestamp(Timestamps.of(now))
-                .build();
+    void reach(TaskState state, Instant now, Optional<ImageUse> use) {
+        var next = TaskStatus.newBuilder().setState(state).setTimestamp(Timestamps.of(now));
+        use.ifPresent(one -> next.getContainerBuilder().setImageUse(one));
+        status = next.build();
     }
 
     /** A step that begins when the present state was reached. */

@@ -32,6 +32,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DataPlacesTest extends PlaceScenario {
     @ParameterizedTest
     @EnumSource(names = {"LOCAL_DIRECTORY", "IMAGE_VOLUME"})
+    void aNewLeaderStoresWhatTheLastOneWasOnlyTold(Storage kind) {
+        storage.deploy(kind.spec("db", 1));
+        var told = storage.task("db").toBuilder();
+        told.getStatusBuilder().getContainerBuilder().addFoundMounts(kind.found());
+        cluster.replace(told.build());
+
+        cluster.changeLeader();
+        storage.run(Duration.ofSeconds(1));
+
+        assertThat(DataPlaces.all(cluster.state()).count()
+                        + cluster.service("db").getKeptVolumesCount())
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL_DIRECTORY", "IMAGE_VOLUME"})
     void aDrainedTaskWaitsForItsData(Storage kind) {
         var home = deploy(kind);
 

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GlobalMode;
-import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.monitoring.health.Health;
@@ -85,21 +83,17 @@ class RefusedChangesTest extends PlaceScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "postgres, postgres -c max_connections=200, true",
-        "postgres, -c max_connections=200, true",
-        "postgres, sh -c exec docker-entrypoint.sh postgres, true",
-        "redis, redis-server /etc/redis.conf, true",
-        "postgres, pg_dump -f /data/dump, false",
-        "n8n, n8n worker, false"
-    })
-    void optionsAndVariablesMakeNoOtherProgramAlsoInTheSameStack(String image, String arguments, boolean refused) {
+    @CsvSource({"'', true", "pg_dump, false"})
+    void variablesMakeNoOtherProgramAlsoInTheSameStack(String argument, boolean refused) {
         var kind = Storage.LOCAL_DIRECTORY;
-        var spec = Specs.image(kind.spec("db", 1), image);
+        var spec = kind.spec("db", 1);
         spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
         deploy(kind, spec);
         spec.getAnnotationsBuilder().setName("renamed");
-        spec.getTaskBuilder().getContainerBuilder().addEnv("TZ=UTC").addAllArgs(List.of(arguments.split(" ", -1)));
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addEnv("TZ=UTC")
+                .addAllArgs(argument.isEmpty() ? List.of() : List.of(argument));
 
         var failure = catchThrowable(() -> cluster.control()
                 .services()
@@ -110,36 +104,6 @@ class RefusedChangesTest extends PlaceScenario {
         } else {
             assertThat(failure).isNull();
         }
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = Mount.Type.class,
-            names = {"BIND", "VOLUME"})
-    void aStackThatIsDeployedAnewGetsNoSecondWriterOnItsOldData(Mount.Type type) {
-        var spec = Specs.replicated("db", 1);
-        spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
-        Specs.addVolume(spec, type == Mount.Type.BIND ? DIRECTORY : "rows", "/data")
-                .setType(type);
-        storage.deploy(spec);
-        if (type == Mount.Type.BIND) {
-            run(Storage.LOCAL_DIRECTORY);
-        }
-        cluster.remove("db");
-        storage.run(Duration.ofMinutes(1));
-        var copy = spec.clone();
-        copy.getAnnotationsBuilder().setName("copy");
-        var deploy = ApplyStackRequest.newBuilder().setResolveImage(ApplyStackRequest.ResolveImage.NEVER);
-        deploy.getStackBuilder().setNamespace("shop").addServices(spec).addServices(copy);
-
-        assertThatThrownBy(() -> cluster.control().stacks().apply(deploy.build()))
-                .hasMessageContaining("beside db");
-
-        cluster.create(spec);
-        assertThatThrownBy(() -> cluster.control()
-                        .services()
-                        .create(CreateServiceRequest.newBuilder().setSpec(copy).build()))
-                .hasMessageContaining("beside db");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.muster.api.volume;
 
 import dev.muster.api.Mount;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,13 +13,8 @@ public final class NestedMounts {
 
     /** The innermost of the mounts above the directory. A mount at the directory itself does not count. */
     public static Optional<Mount> around(List<Mount> mounts, String directory) {
-        var inner = parts(directory);
         return mounts.stream()
-                .filter(mount -> {
-                    var outer = parts(mount.getTarget());
-                    return outer.size() < inner.size()
-                            && inner.subList(0, outer.size()).equals(outer);
-                })
+                .filter(mount -> contains(mount.getTarget(), directory) && !same(mount.getTarget(), directory))
                 .max(Comparator.comparingInt(mount -> parts(mount.getTarget()).size()));
     }
 
@@ -37,6 +33,15 @@ public final class NestedMounts {
     /** Whether two targets are spellings of one directory. */
     public static boolean same(String one, String other) {
         return parts(one).equals(parts(other));
+    }
+
+    /** Whether the path is the directory, or lies below it. */
+    public static boolean contains(String directory, String path) {
+        return Collections.indexOfSubList(parts(path), parts(directory)) == 0;
+    }
+
+    static String clean(String path) {
+        return "/" + String.join("/", parts(path));
     }
 
     private static List<String> parts(String path) {

@@ -75,6 +75,11 @@ public final class ServiceMounts {
                 && !MountRules.TEMPORARY.matcher(mount.getTarget()).matches();
     }
 
+    /** The same for all spellings of a host directory. */
+    public static String source(Mount mount) {
+        return mount.getType() == Mount.Type.BIND ? NestedMounts.clean(mount.getSource()) : mount.getSource();
+    }
+
     public static boolean isKept(Mount mount) {
         return mount.getVolume().containsLabels(KEPT_FOR);
     }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The process part of a spec: command, user, environment, limits and capabilities. */
 public final class OciProcess {
@@ -63,12 +64,23 @@ public final class OciProcess {
 
     /** Entrypoint and command as Docker combines them: a new entrypoint also drops the image's command. */
     public static List<String> arguments(ContainerSpec spec, ImageConfig image) {
-        List<String> result = new ArrayList<>();
-        if (spec.getInit()) {
-            result.add(INIT_IN_CONTAINER);
-            result.add("--");
+        var command = command(spec, image);
+        if (command.isEmpty()) {
+            throw RuntimeFailure.invalid(
+                    spec.getCommandCount() > 0
+                            ? "no command specified: without the image's entrypoint, the service must specify a command"
+                            : "no command specified: the image has neither entrypoint nor command, so the service"
+                                    + " must specify one");
         }
-        int before = result.size();
+        return spec.getInit()
+                ? Stream.concat(Stream.of(INIT_IN_CONTAINER, "--"), command.stream())
+                        .toList()
+                : command;
+    }
+
+    /** The same without an init process. Empty if neither the spec nor the image has one. */
+    public static List<String> command(ContainerSpec spec, ImageConfig image) {
+        List<String> result = new ArrayList<>();
         if (spec.getCommandCount() > 0) {
             if (!spec.getCommandList().equals(NO_ENTRYPOINT)) {
                 result.addAll(spec.getCommandList());
@@ -77,13 +89,6 @@ public final class OciProcess {
         } else {
             result.addAll(image.entrypoint());
             result.addAll(spec.getArgsCount() > 0 ? spec.getArgsList() : image.cmd());
-        }
-        if (result.size() == before) {
-            throw RuntimeFailure.invalid(
-                    spec.getCommandCount() > 0
-                            ? "no command specified: without the image's entrypoint, the service must specify a command"
-                            : "no command specified: the image has neither entrypoint nor command, so the service"
-                                    + " must specify one");
         }
         return result;
     }

@@ -6,6 +6,7 @@ import dev.muster.api.ConsequenceLists;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.manager.consequence.Consequences;
 import dev.muster.manager.consequence.UnseenLosses;
+import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
@@ -68,7 +69,8 @@ public final class ChangeReport {
         if (!refused.isEmpty() && !dryRun && way != Way.FREE) {
             throw ControlFailure.precondition(ConsequenceLists.refusal(
                     refused,
-                    "Nothing was changed",
+                    // Docker's client may have sent other services of the same file.
+                    way == Way.OPTION ? "Nothing was changed" : "This change was not made",
                     way == Way.OPTION ? ConsequenceLists.byOptions(refused) : byLabel(refused)));
         }
         var used = ConsequenceLists.toAccept(consequences).stream()
@@ -76,11 +78,22 @@ public final class ChangeReport {
                 .toList();
         if (!used.isEmpty()) {
             changes.remark("accepted the risk to " + String.join(", ", used));
+            keepAccepted(changes.appliedTo(state), changes);
         }
         var unseen = consequences.stream()
                 .filter(one -> !shown && !used.contains(one.getAccept()))
                 .toList();
         UnseenLosses.update(state, changes, unseen, service -> cause(changes, service));
+    }
+
+    /** Otherwise the tasks of an accepted writer would wait for the first one. */
+    private void keepAccepted(ClusterState after, ChangeSetBuilder changes) {
+        consequences.stream()
+                .filter(one -> one.getType() == Consequence.Type.SECOND_WRITER && accepted.contains(one.getAccept()))
+                .collect(Collectors.groupingBy(
+                        Consequence::getService, Collectors.mapping(Consequence::getAccept, Collectors.toSet())))
+                .forEach((name, names) -> after.serviceNamed(name)
+                        .ifPresent(service -> changes.update(SingleWriters.accepting(service, names))));
     }
 
     /** For a change that is not one of the services, so that only their labels can accept it. */

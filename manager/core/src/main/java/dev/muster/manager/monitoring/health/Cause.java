@@ -91,6 +91,7 @@ public record Cause(Explained stored, String text, String brief) {
             case NODE_DOWN -> "its node is down";
             case NODE_CHECK_FAILED -> "its node is failing";
             case VOLUME_HELD -> "its volume is held";
+            case SECOND_WRITER -> "its data has a writer already";
             case WRONG_DATA -> "its volume lacks its data";
             case VOLUME_ELSEWHERE -> "its volume is unavailable";
             case WAITS_FOR_SERVICE, SERVICE_FAILED, SERVICE_UNAVAILABLE ->
@@ -140,6 +141,7 @@ public record Cause(Explained stored, String text, String brief) {
                 is(Code.WRONG_DATA) && !stored.subject().startsWith("/")
                         ? "See where its data and its copies are: muster volume status"
                         : "Make its data available, or see the other ways: muster service ps --no-trunc " + service;
+            case SECOND_WRITER -> "Change its mounts, its constraints or its labels: muster service update " + service;
             case SERVICE_FAILED, SERVICE_UNAVAILABLE -> "Fix or start the service that it waits for.";
             default -> "See its tasks: muster service ps --no-trunc " + service;
         };

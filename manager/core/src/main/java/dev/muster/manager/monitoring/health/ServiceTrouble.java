@@ -20,9 +20,9 @@ import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
-import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
+import dev.muster.manager.service.volume.GlobalData;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.query.SlotNames;
@@ -91,12 +91,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
         if (!service.getSpec().hasGlobal() || ServiceMounts.of(service).stream().noneMatch(ServiceMounts::holdsData)) {
             return Optional.empty();
         }
-        var constraints =
-                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
-        var nodes = state.nodes().values().stream()
-                .filter(constraints::matches)
-                .limit(2)
-                .toList();
+        var nodes = GlobalData.nodes(state, service).limit(2).toList();
         return nodes.stream()
                 .filter(node -> nodes.size() == 1 && NodeEligibility.isDrained(node))
                 .findFirst()
@@ -198,12 +193,13 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
                         Cause.of(update)));
     }
 
-    /** A task runs on because the task that is to replace it has no node. */
+    /** A task runs on because the task that is to replace it has no node, or has a rival. */
     private static Optional<ServiceTrouble> stalled(ClusterState state, Service service, List<SlotHealth> slots) {
         return slots.stream()
                 .filter(slot -> !slot.task().getSuccessor().isEmpty())
                 .flatMap(slot -> SlotTasks.around(state, service, slot.task()).living().stream())
-                .filter(next -> SlotTasks.isPlaceless(next) && hasError(next))
+                .filter(next -> (SlotTasks.isPlaceless(next) && hasError(next))
+                        || Cause.of(next).is(Code.SECOND_WRITER))
                 .findFirst()
                 .map(next -> of(next.getMeta().getCreatedAt(), NO_NEW_TASKS, "a new task waits", Cause.of(next)));
     }

@@ -1,6 +1,7 @@
 package dev.muster.manager.monitoring.health;
 
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
 import dev.muster.api.Reason;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -132,7 +133,7 @@ public record SlotHealth(Kind kind, Task task, Optional<Task> last) {
                         || !Timestamps.instant(task.getStatus().getAppliedAt()).isAfter(TaskTimes.created(current)))
                 .isPresent();
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
-        if (current.getAwaitsNode() || status.getReason().getCode() == Reason.Code.WRONG_DATA) {
+        if (current.getAwaitsNode() || Explained.of(status).is(Reason.Code.WRONG_DATA, Reason.Code.SECOND_WRITER)) {
             return Kind.WAITING;
         }
         if (TaskStates.unhealthy(current)) {

@@ -18,7 +18,7 @@ enum WaitingReason {
             case CONSTRAINTS -> CONSTRAINT;
             case PORT_IN_USE -> PORT;
             case WRONG_PLATFORM -> PLATFORM;
-            case VOLUME_HELD, VOLUME_ELSEWHERE, WRONG_DATA -> VOLUME;
+            case VOLUME_HELD, VOLUME_ELSEWHERE, WRONG_DATA, SECOND_WRITER -> VOLUME;
             default -> OTHER;
         };
     }

@@ -47,7 +47,7 @@ public final class GlobalReconciler implements ControlLoop {
                 global.evict(tasks, task -> SlotTasks.alive(task) && !bound.keeps(task), changes);
                 changeSets.add(changes.build());
             } else if (isActive(global.node().orElseThrow()) && !tasks.isHeld(service) && limit.creations(1) > 0) {
-                var task = NewTasks.inSlot(service, Optional.of(tasks), random, now);
+                var task = NewTasks.checked(state, service, NewTasks.inSlot(service, Optional.of(tasks), random, now));
                 tasks.lastStarted().ifPresent(earlier -> replacements.resuming(task, service, earlier));
                 changeSets.add(new ChangeSetBuilder(now, name())
                         .require(service)

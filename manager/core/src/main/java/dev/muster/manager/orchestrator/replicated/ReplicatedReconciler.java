@@ -136,7 +136,8 @@ public final class ReplicatedReconciler implements ControlLoop {
         boolean allocated = NewTasks.needNoAllocation(state, service);
         for (long number : numbers) {
             var leaving = Optional.ofNullable(dead.remove(number));
-            var task = NewTasks.inSlot(service, leaving, random, now).setSlot(number);
+            var task = NewTasks.checked(state, service, NewTasks.inSlot(service, leaving, random, now))
+                    .setSlot(number);
             changes.create((allocated ? NewTasks.pending(task) : task).build());
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());

@@ -2,6 +2,8 @@ package dev.muster.manager.orchestrator.restart;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Durations;
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -19,6 +21,7 @@ import dev.muster.manager.service.revision.Dirtiness;
 import dev.muster.manager.service.volume.Fences;
 import dev.muster.manager.service.volume.LateWrites;
 import dev.muster.manager.service.volume.Leases;
+import dev.muster.manager.service.volume.RivalWriters;
 import dev.muster.manager.service.volume.SingleWriters;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Unless the service uses start-first, all other tasks that are leaving the slot must have
  * stopped too; there may be several after a series of updates and lost nodes. A task counts as stopped if no report of
  * it can be expected any more. It is waited for during its grace period and a margin, and without a limit
- * if it is a {@link VolumeHolder}. A task that is on the wrong node because of {@link LateWrites} is replaced. Looks at waiting tasks only,
+ * if it is a {@link VolumeHolder}. {@link RivalWriters} hold a task back too. A task that is on the wrong node because of {@link LateWrites} is replaced. Looks at waiting tasks only,
  * whatever was touched.
  */
 public final class StartReconciler implements ControlLoop {
@@ -83,6 +86,14 @@ public final class StartReconciler implements ControlLoop {
                         .build());
                 continue;
             }
+            var rival = RivalWriters.against(state, service.get(), task);
+            var noted = noting(task, rival.orElse(Explained.NONE));
+            if (!noted.equals(task)) {
+                changeSets.add(new ChangeSetBuilder(now, name()).update(noted).build());
+            }
+            if (rival.isPresent() || !noted.equals(task)) {
+                continue;
+            }
             var old = slot.waitingBeside(task);
             if (old.isPresent() && !mayTakeOver(state, service.get(), task, old.get())) {
                 continue;
@@ -102,25 +113,36 @@ public final class StartReconciler implements ControlLoop {
                         new ChangeSetBuilder(now, name()).update(waiting.get()).build());
                 continue;
             }
-            if (LateWrites.isElsewhere(state, task)) {
-                if (!task.getReplaceRequested()) {
-                    changeSets.add(new ChangeSetBuilder(now, name())
-                            .update(Fences.leaving(task))
-                            .build());
-                }
-                continue;
-            }
-            if (LateWrites.awaitsRecord(state, task)
-                    || VolumeHolder.against(state, task, task.getNodeId()).isPresent()
-                    || Leases.blocker(state, task).isPresent()) {
-                continue;
-            }
-            var running = Mode.of(service.get()).job() ? TaskState.TASK_COMPLETE : TaskState.TASK_RUNNING;
-            changeSets.add(new ChangeSetBuilder(now, name())
-                    .update(NewTasks.desire(task, running))
-                    .build());
+            start(state, service.get(), task)
+                    .ifPresent(next -> changeSets.add(
+                            new ChangeSetBuilder(now, name()).update(next).build()));
         }
         return new Decision(changeSets, Optional.ofNullable(wakeup));
+    }
+
+    /** The task that is due, told to run or to leave its node. Empty while it waits for its data. */
+    private static Optional<Task> start(ClusterState state, Service service, Task task) {
+        if (LateWrites.isElsewhere(state, task)) {
+            return task.getReplaceRequested() ? Optional.empty() : Optional.of(Fences.leaving(task));
+        }
+        if (LateWrites.awaitsRecord(state, task)
+                || VolumeHolder.against(state, task, task.getNodeId()).isPresent()
+                || Leases.blocker(state, task).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                NewTasks.desire(task, Mode.of(service).job() ? TaskState.TASK_COMPLETE : TaskState.TASK_RUNNING));
+    }
+
+    /** A node says nothing more of a prepared task, so its status is free for the reason why it waits. */
+    private static Task noting(Task task, Explained reason) {
+        var known = Explained.of(task);
+        boolean isFree = known.is(Code.NONE, Code.SECOND_WRITER, Code.VOLUME_HELD);
+        return task.getStatus().getState() == TaskState.TASK_READY && isFree && !known.equals(reason)
+                ? task.toBuilder()
+                        .setStatus(reason.into(task.getStatus().toBuilder()))
+                        .build()
+                : task;
     }
 
     private ChangeSet takeOver(ClusterState state, Service service, Task task, Task old, Instant now) {

@@ -10,6 +10,7 @@ import dev.muster.api.UpdateConfig;
 import dev.muster.api.container.ContainerIds;
 import dev.muster.api.label.FailoverLabel;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.service.volume.RivalWriters;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.Optional;
@@ -70,6 +71,11 @@ public final class NewTasks {
             slot.flatMap(SlotTasks::furthest).ifPresent(leaving -> after(task, leaving, now));
         }
         return task;
+    }
+
+    /** Lets the new task only get ready, if its node has to tell first whether it has {@link RivalWriters}. */
+    public static Task.Builder checked(ClusterState state, Service service, Task.Builder task) {
+        return RivalWriters.contested(state, service).isEmpty() ? task : task.setDesiredState(TaskState.TASK_READY);
     }
 
     /** Lets the new task get ready, and start once the other one has stopped, and not before this time. */

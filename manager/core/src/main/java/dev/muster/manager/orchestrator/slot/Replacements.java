@@ -46,6 +46,9 @@ public final class Replacements {
      */
     public Task.Builder of(Service service, Task earlier) {
         var task = resuming(NewTasks.of(service, random, now), service, earlier).setSlot(earlier.getSlot());
+        if (!SlotTasks.hasStarted(earlier)) {
+            NewTasks.checked(state, service, task);
+        }
         if (Mode.of(service).perNode()) {
             task.setNodeId(earlier.getNodeId());
         }

@@ -160,7 +160,7 @@ final class SlotChanges {
     }
 
     private void stopFirst(SlotTasks slot, TaskUpdate.Builder mark) {
-        var task = newTask(slot, mark);
+        var task = NewTasks.checked(state, service, newTask(slot, mark));
         var kept = serving(slot);
         kept.ifPresent(old -> of(slot.slot()).update(StopFirst.waitingFor(old, task.getId(), now)));
         stopAllBut(slot, kept);

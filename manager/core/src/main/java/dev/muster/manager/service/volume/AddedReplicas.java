@@ -8,11 +8,11 @@ import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The volumes to which the replicas go that were added to a single task, instead of each node having its own. Pure. */
+/** When a single task is scaled up, the added replicas run where these volumes are, and get no empty ones of their own. Pure. */
 public final class AddedReplicas {
     private AddedReplicas() {}
 
-    /** Those that are labeled for several writers, and have files. */
+    /** The volumes that are labeled for several writers, and have files. */
     public static Stream<String> written(ClusterState state, Service service, ServiceRevision revision) {
         return DataMount.of(revision, 1).stream()
                 .filter(data -> areIn(service) && data.isJoined(service))
@@ -20,7 +20,7 @@ public final class AddedReplicas {
                 .filter(name -> !state.nodesWithVolume(name).isEmpty());
     }
 
-    /** Those that they only read, and that another service owns. */
+    /** The volumes that the replicas only read, and that another service owns. */
     public static Stream<Volume> read(ClusterState state, Service service, ServiceRevision revision) {
         return revision.getTask().getContainer().getMountsList().stream()
                 .filter(mount -> mount.getReadOnly() && HomeVolumes.staysWhereItIs(mount) && areIn(service))

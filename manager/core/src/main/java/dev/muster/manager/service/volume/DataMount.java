@@ -83,6 +83,21 @@ public record DataMount(String name, Mount mount, ServiceRevision revision, long
         return (isOfSlot() || !ServiceMounts.mayHaveSeveralTasks(spec)) && !allowsSeveralWriters(spec);
     }
 
+    /** Whether a further writer has to wait: no user has allowed or accepted one. */
+    boolean isGuarded(Service service) {
+        return !isScratch()
+                && hasSingleWriter(service.getSpec())
+                && !VolumeLabels.accepts(service.getSpec(), name)
+                && !service.getAcceptedDataList().contains(name);
+    }
+
+    /** Whether both have the same files at the same path. */
+    public boolean isAtPlaceOf(DataMount other) {
+        return name.equals(other.name)
+                && NestedMounts.same(mount.getTarget(), other.mount.getTarget())
+                && mount.getVolume().getSubpath().equals(other.mount.getVolume().getSubpath());
+    }
+
     /** Each of several tasks would get a new anonymous volume, so no label makes a kept one fit for them. */
     public boolean allowsSeveralWriters(ServiceSpec spec) {
         return !ServiceMounts.isKept(mount) && VolumeLabels.allowsSeveralWriters(spec, mount.getSource());

@@ -7,7 +7,9 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
+import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.state.ClusterState;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +40,17 @@ public final class SingleWriters {
                         .anyMatch(data -> data.mount().getType() == Mount.Type.VOLUME
                                 || state.tasksByService(service.getId()).stream()
                                         .anyMatch(task -> data.found(task).isPresent()));
+    }
+
+    /** The service, accepted as a further writer to this data too. It forgets the data that it no longer mounts. */
+    public static Service accepting(Service service, Collection<String> names) {
+        var all = DataMount.of(SpecChange.revision(service), 1).stream()
+                .map(DataMount::name)
+                .filter(name ->
+                        names.contains(name) || service.getAcceptedDataList().contains(name))
+                .distinct()
+                .toList();
+        return service.toBuilder().clearAcceptedData().addAllAcceptedData(all).build();
     }
 
     /** The shared data that only this task writes to. */

@@ -125,7 +125,7 @@ public record ReferenceIndex(
         var keys = used(service.getSpec().getTask());
         ServiceMounts.of(service).stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME || ServiceMounts.holdsData(mount))
-                .forEach(mount -> add(keys, Kind.KIND_VOLUME, mount.getSource()));
+                .forEach(mount -> add(keys, Kind.KIND_VOLUME, ServiceMounts.source(mount)));
         return keys;
     }
 

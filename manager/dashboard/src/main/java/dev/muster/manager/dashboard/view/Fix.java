@@ -87,6 +87,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
             case IMAGE_NOT_FOUND, IMAGE_FAILED, REGISTRY_FAILED, WRONG_PLATFORM -> List.of(image(name));
             case COMMAND_NOT_FOUND, COMMAND_NOT_EXECUTABLE -> List.of(change(name, "Change the command…", "image"));
             case MOUNT_FAILED -> List.of(change(name, "Change the mounts…", "mounts"));
+            case SECOND_WRITER -> List.of(change(name, "Change the mounts…", "mounts"), placement);
             case PORT_CLOSED ->
                 state.routes().ofService(service.getId()).isEmpty()
                         ? List.of(ports)

@@ -1,0 +1,171 @@
+package dev.muster.manager.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.GlobalMode;
+import dev.muster.api.ImageUse;
+import dev.muster.api.NodeRole;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.service.TaskStates;
+import dev.muster.manager.monitoring.health.Health;
+import dev.muster.manager.node.usage.UsageView;
+import dev.muster.manager.service.volume.SlotVolumes;
+import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Servers whose nodes report how they use the VOLUME of their image. */
+class RivalWritersTest extends PlaceScenario {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final ImageUse SERVER = ImageUse.newBuilder()
+            .addTargets("/data")
+            .setOwnCommand("postgres")
+            .addVariables("LANG")
+            .addVariables("PGDATA=/data")
+            .build();
+
+    RivalWritersTest() {
+        cluster.agents()
+                .using("postgres", SERVER)
+                .using("pgvector", SERVER)
+                .using("tool", SERVER.toBuilder().clearOwnCommand().build());
+    }
+
+    private static ServiceSpec.Builder spec(String name, String image, String... variables) {
+        var spec = Specs.image(Specs.replicated(name, 1), image);
+        Specs.addVolume(spec, "rows", "/data");
+        spec.getTaskBuilder().getContainerBuilder().addAllEnv(List.of(variables));
+        return spec;
+    }
+
+    private List<String> writers() {
+        storage.run(MINUTE);
+        return running().stream().map(Task::getServiceName).toList();
+    }
+
+    private void neverTwo() {
+        cluster.always(() -> assertThat(cluster.state().tasks().values())
+                .filteredOn(task -> SlotVolumes.hasStarted(task) && !TaskStates.ended(task))
+                .hasSizeLessThan(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 60})
+    void theLaterServerWaitsAndSaysWhy(int secondsBetween) {
+        neverTwo();
+        cluster.agents().prepareTime(Duration.ofSeconds(3));
+        cluster.create(spec("db", "postgres"));
+        if (secondsBetween > 0) {
+            storage.run(Duration.ofSeconds(secondsBetween));
+        }
+        cluster.create(spec("db2", "postgres", "POSTGRES_DB=other", "PGDATA=/data"));
+
+        assertThat(writers()).containsExactly("db");
+        assertThat(Health.NONE
+                        .next(cluster.state(), UsageView.NOTHING, cluster.now())
+                        .problems())
+                .anyMatch(problem -> problem.getWhy().contains("db runs the same server on volume rows"));
+    }
+
+    @Test
+    void theServerThatHasRunLastKeepsTheData() {
+        neverTwo();
+        storage.deploy(spec("db", "postgres"));
+        storage.deploy(spec("copy", "pgvector"));
+
+        cluster.crash(storage.task("db"));
+        assertThat(writers()).containsExactly("db");
+        cluster.update("db", spec -> Specs.image(spec, "pgvector"));
+        assertThat(writers()).containsExactly("db");
+        cluster.changeLeader();
+
+        cluster.scale("db", 0);
+        assertThat(writers()).containsExactly("copy");
+        assertThat(storage.task("copy").getStatus().getErr()).isEmpty();
+        cluster.scale("db", 1);
+        assertThat(writers()).containsExactly("copy");
+        cluster.crash(storage.task("copy"));
+        assertThat(writers()).containsExactly("copy");
+        cluster.remove("copy");
+        assertThat(writers()).containsExactly("db");
+    }
+
+    @Test
+    void otherProgramsAndOtherSettingsOfTheImageShareTheData() {
+        cluster.create(spec("db", "postgres"));
+        cluster.create(spec("other-directory", "postgres", "PGDATA=/data/other"));
+        cluster.create(spec("worker", "tool"));
+        cluster.create(spec("worker2", "tool"));
+        cluster.create(spec("web", "nginx"));
+        cluster.create(spec("web2", "nginx"));
+
+        assertThat(writers()).hasSize(6);
+    }
+
+    @Test
+    void aLabelEndsTheWait() {
+        storage.deploy(spec("db", "postgres"));
+        storage.deploy(spec("db2", "postgres"));
+
+        cluster.update("db2", spec -> Specs.labelled(spec, "muster.writers", "several"));
+
+        assertThat(writers()).hasSize(2);
+    }
+
+    @Test
+    void anAcceptedWriterDoesNotWait() {
+        storage.deploy(spec("db", "postgres"));
+        var deploy = ApplyStackRequest.newBuilder().setResolveImage(ApplyStackRequest.ResolveImage.NEVER);
+        deploy.getStackBuilder()
+                .setNamespace("shop")
+                .addServices(Specs.labelled(spec("shop_db", "postgres"), "com.docker.stack.namespace", "shop"));
+        assertThatThrownBy(() -> cluster.control().stacks().apply(deploy.build()))
+                .hasMessageContaining("beside db");
+
+        cluster.control().stacks().apply(deploy.addAccepted("rows").build());
+
+        assertThat(writers()).hasSize(2);
+        cluster.crash(storage.task("db"));
+        assertThat(writers()).hasSize(2);
+    }
+
+    @Test
+    void anotherPathForTheDataHasToBeAccepted() {
+        storage.deploy(spec("db", "postgres"));
+        update(spec("db", "postgres", "PGDATA=/data/", "LANG=de_DE", "LOG=/data/log"));
+        storage.run(MINUTE);
+
+        assertThatThrownBy(() -> update(spec("db", "postgres", "PGDATA=/data/sub")))
+                .hasMessageContainingAll("another PGDATA", "muster.accept=rows");
+
+        update(Specs.labelled(spec("db", "postgres", "PGDATA=/data/sub"), "muster.accept", "rows"));
+        storage.run(MINUTE);
+        assertThatThrownBy(() -> update(spec("db", "postgres"))).hasMessageContaining("another PGDATA");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.role==manager, 1", "node.role==worker, 2"})
+    void aNewManagerGetsNoEmptyTaskOfAGlobalDatabase(String constraint, int tasks) {
+        var wanted = constraint.endsWith("manager") ? NodeRole.ROLE_MANAGER : NodeRole.ROLE_WORKER;
+        var other = wanted == NodeRole.ROLE_MANAGER ? NodeRole.ROLE_WORKER : NodeRole.ROLE_MANAGER;
+        cluster.state()
+                .nodes()
+                .keySet()
+                .forEach(id -> cluster.node(id, node -> node.setRole(id.equals("node1") ? wanted : other)));
+        storage.deploy(
+                Specs.constrained(spec("db", "postgres").setGlobal(GlobalMode.getDefaultInstance()), constraint));
+
+        cluster.node("node2", node -> node.setRole(wanted));
+        assertThat(writers()).hasSize(tasks);
+
+        cluster.update("db", spec -> Specs.labelled(spec, "muster.accept", "rows"));
+        assertThat(writers()).hasSize(2);
+    }
+}
