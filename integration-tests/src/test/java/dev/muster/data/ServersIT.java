@@ -62,7 +62,7 @@ class ServersIT {
     }
 
     @Test
-    void aGlobalDatabaseKeepsItsVolumeAndDoesNotStartEmptyOnANewManager() {
+    void aGlobalWritersbaseKeepsItsVolumeAndDoesNotStartEmptyOnANewManager() {
         cluster.type(1, "muster service create -d --name all --mode global --constraint node.role==manager" + POSTGRES)
                 .ok();
         awaitSql("all", "select 1", "1");

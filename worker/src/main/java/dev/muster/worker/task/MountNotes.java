@@ -85,7 +85,10 @@ record MountNotes(NodeServices node, TaskProgress progress) {
                 && kept.getMountsList().stream().anyMatch(ServiceMounts::holdsData)) {
             node.images()
                     .find(ImageService.reference(kept.getImage()))
-                    .flatMap(image -> ImageUses.of(kept, image.config()))
+                    .flatMap(image -> ImageUses.of(
+                            kept,
+                            image.config(),
+                            progress.status().getContainer().getFoundMountsList()))
                     .ifPresent(progress::uses);
         }
         return kept;

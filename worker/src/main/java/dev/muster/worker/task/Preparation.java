@@ -162,7 +162,7 @@ final class Preparation {
 
     Optional<ImageUse> imageUse() {
         return ImageUses.of(
-                Objects.requireNonNull(spec), Objects.requireNonNull(image).config());
+                Objects.requireNonNull(spec), Objects.requireNonNull(image).config(), found);
     }
 
     /** Creates the container from the gathered parts. */

@@ -61,23 +61,49 @@ class ImageUsesTest {
     void onlyTheImagesOwnCommandIsNamed(String entrypoint, String cmd, String command, String args, boolean own) {
         var spec = mounting("/data").addAllCommand(words(command)).addAllArgs(words(args));
 
-        var use = ImageUses.of(spec.build(), image(entrypoint, cmd)).orElseThrow();
+        var use = ImageUses.of(spec.build(), image(entrypoint, cmd), List.of()).orElseThrow();
 
         assertThat(use.getOwnCommand().isEmpty()).isEqualTo(!own);
     }
 
     @Test
     void onlyPathsInAVolumeAreReportedOfTheVariables() {
-        var use = ImageUses.of(mounting("/data/").build(), image("", "db")).orElseThrow();
+        var use = ImageUses.of(mounting("/data/").build(), image("", "db"), List.of())
+                .orElseThrow();
 
         assertThat(use.getVariablesList()).containsExactly("PATH", "PGDATA=/data/pg", "TOKEN");
         assertThat(use.getTargetsList()).containsExactly("/data/");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'db --password $P', true", "'chown db /data && exec entry.sh db', true", "'sleep 5; dump -U db', false"
+    })
+    void aLineForAShellCountsAsItsLastCommand(String line, boolean own) {
+        var spec = mounting("/data").addAllArgs(List.of("sh", "-c", line));
+
+        var use = ImageUses.of(spec.build(), image("entry.sh", "db"), List.of()).orElseThrow();
+
+        assertThat(use.getOwnCommand().isEmpty()).isEqualTo(!own);
+    }
+
+    @Test
+    void aVariableOrAnArgumentPutsTheDataElsewhere() {
+        for (var spec : List.of(
+                mounting("/rows").addEnv("PGDATA=/rows/pg"),
+                mounting("/rows").addAllArgs(words("db --dir /rows")),
+                mounting("/rows").addAllArgs(words("db --dir=/rows")))) {
+            assertThat(ImageUses.of(spec.build(), image("", "db"), List.of())
+                            .orElseThrow()
+                            .getTargetsList())
+                    .containsExactly("/rows");
+        }
+    }
+
     @Test
     void mountsBesideOrInsideTheVolumeDoNotCount() {
-        assertThat(ImageUses.of(mounting("/database").build(), image("", "db"))).isEmpty();
-        assertThat(ImageUses.of(mounting("/data/archive").build(), image("", "db")))
+        assertThat(ImageUses.of(mounting("/database").build(), image("", "db"), List.of()))
+                .isEmpty();
+        assertThat(ImageUses.of(mounting("/data/archive").build(), image("", "db"), List.of()))
                 .isEmpty();
     }
 }

@@ -15,7 +15,7 @@ public final class StateConversions {
             new MissingReasons(),
             new NotificationForms(),
             new ByteOrderMarks(),
-            new SeveralWriters());
+            new SeveralReplicas());
 
     private StateConversions() {}
 }

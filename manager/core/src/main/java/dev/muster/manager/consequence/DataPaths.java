@@ -10,6 +10,7 @@ import dev.muster.manager.service.volume.ImageVariables;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,13 +31,13 @@ record DataPaths(ClusterState before, ServiceChange change) {
                 .toList();
     }
 
-    /** What counts is the path on which the task has run, so a change that was not applied yet can be undone. */
+    /** A change that has not reached the task yet can be undone. */
     private Stream<Consequence> moved(Task last) {
         var image = last.getStatus().getContainer().getImageUse();
         var were = ImageVariables.paths(image, container(change.before()));
         var are = ImageVariables.paths(image, container(change.after()));
         return ImageVariables.paths(image, before.revision(last).getTask().getContainer()).entrySet().stream()
-                .filter(used -> used.getValue().equals(were.get(used.getKey())))
+                .filter(used -> !Objects.equals(were.get(used.getKey()), are.get(used.getKey())))
                 .flatMap(used -> moved(used.getKey(), used.getValue(), are.getOrDefault(used.getKey(), "")).stream());
     }
 
@@ -51,7 +52,7 @@ record DataPaths(ClusterState before, ServiceChange change) {
                                 data.name(),
                                 change.name() + " gets another " + variable + ", and no longer sees its data in "
                                         + data.name()),
-                        "To keep the data, leave " + variable + " as it was"));
+                        "To stay on the data that it uses now, leave " + variable + " as it is"));
     }
 
     private static ContainerSpec container(Service service) {

@@ -16,7 +16,7 @@ import dev.muster.api.volume.ServiceMounts;
 import dev.muster.manager.service.revision.SpecChange;
 import dev.muster.manager.service.volume.DataMount;
 import dev.muster.manager.service.volume.DataPlaces;
-import dev.muster.manager.service.volume.GlobalData;
+import dev.muster.manager.service.volume.GlobalWriters;
 import dev.muster.manager.service.volume.ReplicaIdentity;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
@@ -79,9 +79,16 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
         if (change.creates() || !change.after().getSpec().hasGlobal()) {
             return Optional.empty();
         }
-        var were = matching(before, change.before());
+        var matched = matching(before, change.before());
         var are = matching(after, change.after());
-        if (were.size() > 1 || were.equals(are)) {
+        if (matched.equals(are)) {
+            return Optional.empty();
+        }
+        var were = matched.stream()
+                .filter(id -> !GlobalWriters.waitsOn(before, change.before(), id))
+                .limit(2)
+                .toList();
+        if (were.size() > 1) {
             return Optional.empty();
         }
         return onlyWriter(change.before(), data.name()).flatMap(node -> {
@@ -99,7 +106,7 @@ record SecondWriters(ClusterState before, ClusterState after, ServiceChange chan
     }
 
     private static List<String> matching(ClusterState state, Service service) {
-        return GlobalData.nodes(state, service).map(Node::getId).toList();
+        return GlobalWriters.nodes(state, service).map(Node::getId).toList();
     }
 
     private Optional<String> ofOtherService(DataMount data) {

@@ -24,7 +24,7 @@ import dev.muster.manager.service.placement.Constraint;
 import dev.muster.manager.service.placement.Constraints;
 import dev.muster.manager.service.placement.FailureHistory;
 import dev.muster.manager.service.volume.DataPlaces;
-import dev.muster.manager.service.volume.GlobalData;
+import dev.muster.manager.service.volume.GlobalWriters;
 import dev.muster.manager.service.volume.Leases;
 import dev.muster.manager.service.volume.VolumeHolder;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -134,7 +134,7 @@ final class PlacementPass {
             }
             var former = Candidate.formerOf(state, task);
             var own = candidates.of(task.getNodeId());
-            var obstacle = GlobalData.obstacle(state, task);
+            var obstacle = GlobalWriters.obstacle(state, task);
             if (obstacle.isPresent()) {
                 explain(List.of(task), obstacle.get());
             } else if (own.filter(candidate -> passes(filters, candidate, former))

@@ -124,7 +124,8 @@ public sealed interface Startup {
                         .anyMatch(task -> TaskStates.up(task)
                                 && !task.getReplaceRequested()
                                 && !reported(task).plus(STABLE_AFTER).isAfter(now))
-                || (wanted.isEmpty() && failed.isEmpty())) {
+                || (wanted.isEmpty() && failed.isEmpty())
+                || wanted.stream().anyMatch(task -> Explained.of(task).is(Code.SECOND_WRITER))) {
             return new Running();
         }
         boolean placeless = wanted.stream()

@@ -176,7 +176,7 @@ class RollbackDataScenarioTest extends StackScenario {
         var warning = "shop_db starts on another volume (old) at /data, and no longer sees the data in new";
 
         assertThatThrownBy(() -> rollBack(0, false)).hasMessageContainingAll(warning, "--to 1");
-        assertThatThrownBy(() -> rollBack(1, false)).hasMessageContainingAll(warning, "Nothing was changed");
+        assertThatThrownBy(() -> rollBack(1, false)).hasMessageContainingAll(warning, "This change was not made");
         assertThat(rollBack(1, false, "new").getPlan().getWarningsList()).contains(warning);
     }
 

@@ -8,6 +8,7 @@ import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.service.Hooks;
 import dev.muster.api.service.TaskStates;
+import dev.muster.api.service.TaskTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -76,6 +77,10 @@ public final class SimulatedTask {
 
     void reach(TaskState state, Instant now, Optional<ImageUse> use) {
         var next = TaskStatus.newBuilder().setState(state).setTimestamp(Timestamps.of(now));
+        next.setStartingAt(
+                state == TaskState.TASK_STARTING
+                        ? TaskTimes.stamped(next.build()).getStartingAt()
+                        : status.getStartingAt());
         use.ifPresent(one -> next.getContainerBuilder().setImageUse(one));
         status = next.build();
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.Availability;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.ImageUse;
+import dev.muster.api.MoveVolumeRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
@@ -16,6 +18,7 @@ import dev.muster.manager.service.volume.SlotVolumes;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +55,7 @@ class RivalWritersTest extends PlaceScenario {
 
     private void neverTwo() {
         cluster.always(() -> assertThat(cluster.state().tasks().values())
-                .filteredOn(task -> SlotVolumes.hasStarted(task) && !TaskStates.ended(task))
+                .filteredOn(task -> SlotVolumes.hasRun(task) && !TaskStates.ended(task))
                 .hasSizeLessThan(2));
     }
 
@@ -84,6 +87,10 @@ class RivalWritersTest extends PlaceScenario {
         assertThat(writers()).containsExactly("db");
         cluster.update("db", spec -> Specs.image(spec, "pgvector"));
         assertThat(writers()).containsExactly("db");
+        cluster.update("copy", spec -> Specs.image(spec, "postgres"));
+        assertThat(writers()).containsExactly("db");
+        cluster.crash(storage.task("db"));
+        assertThat(writers()).containsExactly("db");
         cluster.changeLeader();
 
         cluster.scale("db", 0);
@@ -101,12 +108,58 @@ class RivalWritersTest extends PlaceScenario {
     void otherProgramsAndOtherSettingsOfTheImageShareTheData() {
         cluster.create(spec("db", "postgres"));
         cluster.create(spec("other-directory", "postgres", "PGDATA=/data/other"));
+        cluster.create(spec("cron", "postgres", "APP_ROLE=cron"));
         cluster.create(spec("worker", "tool"));
-        cluster.create(spec("worker2", "tool"));
+        cluster.create(spec("worker2", "tool", "QUEUE=mail"));
         cluster.create(spec("web", "nginx"));
         cluster.create(spec("web2", "nginx"));
 
-        assertThat(writers()).hasSize(6);
+        assertThat(writers()).hasSize(7);
+    }
+
+    @Test
+    void serversOnDifferentNodesDoNotWaitForEachOther() {
+        for (var node : List.of("missing", "node2", "node3")) {
+            var spec = Specs.image(Storage.LOCAL_DIRECTORY.spec("db-" + node, 1), "postgres");
+            storage.deploy(Specs.constrained(spec, "node.id==" + node));
+        }
+        assertThat(writers()).containsExactlyInAnyOrder("db-node2", "db-node3");
+
+        cluster.availability("node2", Availability.AVAILABILITY_DRAIN);
+        storage.run(MINUTE);
+        cluster.crash(storage.task("db-node3"));
+
+        assertThat(writers()).containsExactly("db-node3");
+    }
+
+    @Test
+    void anExactCopyWaitsWhateverItsCommand() {
+        cluster.create(spec("db", "tool"));
+        cluster.create(Specs.labelled(spec("db2", "tool"), "muster.accept", "rows"));
+
+        assertThat(writers()).hasSize(1);
+    }
+
+    @Test
+    void aMoveEndsWithTheSameServerOnTheData() {
+        neverTwo();
+        storage.deploy(spec("db", "postgres"));
+        storage.deploy(spec("a-copy", "pgvector"));
+        var to = storage.other(storage.task("db").getNodeId());
+
+        storage.calls.move(
+                MoveVolumeRequest.newBuilder().setName("rows").setNode(to).build());
+        for (int step = 0; step < 10; step++) {
+            storage.run(Duration.ofSeconds(5));
+            cluster.state()
+                    .nodes()
+                    .keySet()
+                    .forEach(id -> storage.work(id).forEach(work -> storage.finish(id, work, "")));
+        }
+
+        assertThat(writers()).containsExactly("db");
+        assertThat(storage.task("db").getNodeId()).isEqualTo(to);
+        assertThat(Operations.active(cluster.state())).isEmpty();
     }
 
     @Test
@@ -115,6 +168,18 @@ class RivalWritersTest extends PlaceScenario {
         storage.deploy(spec("db2", "postgres"));
 
         cluster.update("db2", spec -> Specs.labelled(spec, "muster.writers", "several"));
+
+        assertThat(writers()).hasSize(2);
+    }
+
+    @Test
+    void serversThatRunSideBySideAlreadyAreRestartedAndUpdated() {
+        storage.deploy(spec("db", "postgres"));
+        storage.deploy(Specs.labelled(spec("db2", "postgres"), "muster.writers", "several"));
+        cluster.update("db2", _ -> spec("db2", "postgres"));
+
+        cluster.crash(storage.task("db"));
+        cluster.update("db2", spec -> Specs.image(spec, "pgvector"));
 
         assertThat(writers()).hasSize(2);
     }
@@ -132,7 +197,9 @@ class RivalWritersTest extends PlaceScenario {
         cluster.control().stacks().apply(deploy.addAccepted("rows").build());
 
         assertThat(writers()).hasSize(2);
-        cluster.crash(storage.task("db"));
+        cluster.scale("db", 0);
+        assertThat(writers()).hasSize(1);
+        cluster.scale("db", 1);
         assertThat(writers()).hasSize(2);
     }
 
@@ -140,6 +207,7 @@ class RivalWritersTest extends PlaceScenario {
     void anotherPathForTheDataHasToBeAccepted() {
         storage.deploy(spec("db", "postgres"));
         update(spec("db", "postgres", "PGDATA=/data/", "LANG=de_DE", "LOG=/data/log"));
+        assertThatThrownBy(() -> update(spec("db", "postgres", "PGDATA=pg"))).hasMessageContaining("another PGDATA");
         storage.run(MINUTE);
 
         assertThatThrownBy(() -> update(spec("db", "postgres", "PGDATA=/data/sub")))
@@ -152,7 +220,7 @@ class RivalWritersTest extends PlaceScenario {
 
     @ParameterizedTest
     @CsvSource({"node.role==manager, 1", "node.role==worker, 2"})
-    void aNewManagerGetsNoEmptyTaskOfAGlobalDatabase(String constraint, int tasks) {
+    void aNewManagerGetsNoEmptyTaskOfAGlobalWritersbase(String constraint, int tasks) {
         var wanted = constraint.endsWith("manager") ? NodeRole.ROLE_MANAGER : NodeRole.ROLE_WORKER;
         var other = wanted == NodeRole.ROLE_MANAGER ? NodeRole.ROLE_WORKER : NodeRole.ROLE_MANAGER;
         cluster.state()
@@ -164,8 +232,30 @@ class RivalWritersTest extends PlaceScenario {
 
         cluster.node("node2", node -> node.setRole(wanted));
         assertThat(writers()).hasSize(tasks);
+        cluster.update("db", spec -> Specs.image(spec, "pgvector"));
+        assertThat(writers()).hasSize(tasks);
+        cluster.availability("node2", Availability.AVAILABILITY_DRAIN);
+        assertThat(writers()).hasSize(1);
+        cluster.availability("node2", Availability.AVAILABILITY_ACTIVE);
+        assertThat(writers()).hasSize(tasks);
 
         cluster.update("db", spec -> Specs.labelled(spec, "muster.accept", "rows"));
         assertThat(writers()).hasSize(2);
+    }
+
+    @Test
+    void aGlobalDatabaseWhoseNodeIsDemotedCanOnlyBeSentBackThere() {
+        Function<String, ServiceSpec.Builder> global = constraint ->
+                Specs.constrained(spec("db", "postgres").setGlobal(GlobalMode.getDefaultInstance()), constraint);
+        cluster.node("node1", node -> node.setRole(NodeRole.ROLE_MANAGER));
+        storage.deploy(global.apply("node.role==manager"));
+        cluster.node("node2", node -> node.setRole(NodeRole.ROLE_MANAGER));
+        cluster.node("node1", node -> node.setRole(NodeRole.ROLE_WORKER));
+        assertThat(writers()).isEmpty();
+
+        assertThatThrownBy(() -> update(global.apply("node.id==node3"))).hasMessageContaining("without its data");
+        update(global.apply("node.id==node1"));
+
+        assertThat(writers()).containsExactly("db");
     }
 }

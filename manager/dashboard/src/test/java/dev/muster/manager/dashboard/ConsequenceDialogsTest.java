@@ -179,7 +179,7 @@ class ConsequenceDialogsTest {
         var fields = FormFields.with(ServiceView.fields(app()), "replicas", "2");
 
         assertThat(post("plan-scale", fields)).contains("would write to", "name=\"accept.first\"");
-        assertThat(post("scale", fields)).contains("Nothing was changed");
+        assertThat(post("scale", fields)).contains("This change was not made");
         assertThat(post("scale", FormFields.with(fields, "accept.first", "1"))).contains("is scaled to 2 tasks");
     }
 

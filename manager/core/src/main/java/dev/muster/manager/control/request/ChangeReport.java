@@ -78,21 +78,22 @@ public final class ChangeReport {
                 .toList();
         if (!used.isEmpty()) {
             changes.remark("accepted the risk to " + String.join(", ", used));
-            keepAccepted(changes.appliedTo(state), changes);
         }
+        keepAccepted(state, changes);
         var unseen = consequences.stream()
                 .filter(one -> !shown && !used.contains(one.getAccept()))
                 .toList();
         UnseenLosses.update(state, changes, unseen, service -> cause(changes, service));
     }
 
-    /** Otherwise the tasks of an accepted writer would wait for the first one. */
-    private void keepAccepted(ClusterState after, ChangeSetBuilder changes) {
+    /** A writer that was not refused is accepted. Otherwise its tasks would wait for the first one. */
+    private void keepAccepted(ClusterState state, ChangeSetBuilder changes) {
         consequences.stream()
-                .filter(one -> one.getType() == Consequence.Type.SECOND_WRITER && accepted.contains(one.getAccept()))
+                .filter(one -> one.getType() == Consequence.Type.SECOND_WRITER)
                 .collect(Collectors.groupingBy(
-                        Consequence::getService, Collectors.mapping(Consequence::getAccept, Collectors.toSet())))
-                .forEach((name, names) -> after.serviceNamed(name)
+                        Consequence::getService, Collectors.mapping(Consequence::getObject, Collectors.toSet())))
+                .forEach((name, names) -> changes.appliedTo(state)
+                        .serviceNamed(name)
                         .ifPresent(service -> changes.update(SingleWriters.accepting(service, names))));
     }
 

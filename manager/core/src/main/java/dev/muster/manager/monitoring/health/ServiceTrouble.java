@@ -22,7 +22,7 @@ import dev.muster.manager.service.disruption.Disruptions;
 import dev.muster.manager.service.disruption.Members;
 import dev.muster.manager.service.placement.NodeEligibility;
 import dev.muster.manager.service.revision.Dirtiness;
-import dev.muster.manager.service.volume.GlobalData;
+import dev.muster.manager.service.volume.GlobalWriters;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
 import dev.muster.manager.state.query.SlotNames;
@@ -91,7 +91,7 @@ record ServiceTrouble(Instant since, String headline, String reason, Cause cause
         if (!service.getSpec().hasGlobal() || ServiceMounts.of(service).stream().noneMatch(ServiceMounts::holdsData)) {
             return Optional.empty();
         }
-        var nodes = GlobalData.nodes(state, service).limit(2).toList();
+        var nodes = GlobalWriters.nodes(state, service).limit(2).toList();
         return nodes.stream()
                 .filter(node -> nodes.size() == 1 && NodeEligibility.isDrained(node))
                 .findFirst()

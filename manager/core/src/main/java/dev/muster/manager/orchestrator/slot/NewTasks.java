@@ -75,7 +75,7 @@ public final class NewTasks {
 
     /** Lets the new task only get ready, if its node has to tell first whether it has {@link RivalWriters}. */
     public static Task.Builder checked(ClusterState state, Service service, Task.Builder task) {
-        return RivalWriters.contested(state, service).isEmpty() ? task : task.setDesiredState(TaskState.TASK_READY);
+        return RivalWriters.arePossible(state, service) ? task.setDesiredState(TaskState.TASK_READY) : task;
     }
 
     /** Lets the new task get ready, and start once the other one has stopped, and not before this time. */

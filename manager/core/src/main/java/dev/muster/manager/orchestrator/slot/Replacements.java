@@ -46,7 +46,7 @@ public final class Replacements {
      */
     public Task.Builder of(Service service, Task earlier) {
         var task = resuming(NewTasks.of(service, random, now), service, earlier).setSlot(earlier.getSlot());
-        if (!SlotTasks.hasStarted(earlier)) {
+        if (!SlotVolumes.hasRun(earlier)) {
             NewTasks.checked(state, service, task);
         }
         if (Mode.of(service).perNode()) {

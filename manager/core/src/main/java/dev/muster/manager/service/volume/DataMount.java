@@ -87,7 +87,6 @@ public record DataMount(String name, Mount mount, ServiceRevision revision, long
     boolean isGuarded(Service service) {
         return !isScratch()
                 && hasSingleWriter(service.getSpec())
-                && !VolumeLabels.accepts(service.getSpec(), name)
                 && !service.getAcceptedDataList().contains(name);
     }
 

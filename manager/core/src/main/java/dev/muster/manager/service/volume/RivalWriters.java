@@ -14,7 +14,6 @@ import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
 import dev.muster.api.service.TaskTimes;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.UpgradeGate;
 import dev.muster.manager.state.object.ObjectKey;
 import dev.muster.manager.state.object.Slot;
 import java.time.Instant;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,8 +39,12 @@ public final class RivalWriters {
 
     private RivalWriters() {}
 
-    /** What a task runs, and on which data. */
-    private record Server(String command, Map<String, String> variables, Set<List<String>> data) {
+    /**
+     * What a task runs, and on which data.
+     *
+     * @param program the image's own command, or else all that makes the service an exact copy of another
+     */
+    private record Server(List<Object> program, Map<String, String> variables, Set<List<String>> data) {
         static Optional<Server> of(ClusterState state, Task task) {
             var use = task.getStatus().getContainer().getImageUse();
             var data = DataMount.of(state, task).stream()
@@ -49,29 +53,30 @@ public final class RivalWriters {
                     .map(one -> List.of(one.name(), one.mount().getVolume().getSubpath()))
                     .collect(Collectors.toSet());
             var container = state.revision(task).getTask().getContainer();
-            return Optional.of(new Server(use.getOwnCommand(), ImageVariables.of(use, container), data))
-                    .filter(server -> !server.command().isEmpty() && !data.isEmpty());
+            var program = use.getOwnCommand().isEmpty()
+                    ? List.<Object>of(
+                            imageName(state, task),
+                            container.getCommandList(),
+                            container.getArgsList(),
+                            Set.copyOf(container.getEnvList()))
+                    : List.<Object>of(use.getOwnCommand());
+            return Optional.of(new Server(program, ImageVariables.of(use, container), data))
+                    .filter(_ -> !data.isEmpty());
         }
     }
 
     /** Another service with a single task on this data, at the same path. */
     private record Sharer(Service service, DataMount data) {}
 
-    /** The names of the data on which the service may have a rival. */
-    public static List<String> contested(ClusterState state, Service service) {
-        return sharers(state, service)
-                .map(sharer -> sharer.data().name())
-                .distinct()
-                .toList();
+    public static boolean arePossible(ClusterState state, Service service) {
+        return sharers(state, service).findAny().isPresent();
     }
 
     private static Stream<Sharer> sharers(ClusterState state, Service service) {
         return guarded(state, service)
                 .flatMap(data -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).values().stream()
                         .limit(MAX_OTHERS)
-                        // Those of a migration have run side by side before.
-                        .filter(other -> !other.getId().equals(service.getId())
-                                && !(other.getFromSwarm() && service.getFromSwarm()))
+                        .filter(other -> !other.getId().equals(service.getId()))
                         .filter(other -> guarded(state, other).anyMatch(its -> its.isAtPlaceOf(data)))
                         .map(other -> new Sharer(other, data)));
     }
@@ -85,55 +90,59 @@ public final class RivalWriters {
     /** Why a task that is desired READY must not start. {@link Explained#NONE} while a node has yet to report. */
     public static Optional<Explained> against(ClusterState state, Service service, Task task) {
         var sharers = sharers(state, service).toList();
-        // The upgrade accepts those that share data already.
-        if (sharers.isEmpty() || !UpgradeGate.isConverted(state)) {
+        // A task that takes over from one of its own service adds no server.
+        var former = state.task(task.getReplaces()).filter(SlotVolumes::hasRun);
+        if (sharers.isEmpty()
+                || former.filter(one -> one.getRevision() == task.getRevision()).isPresent()) {
             return Optional.empty();
         }
-        var known = isPrepared(task)
-                ? Optional.of(task)
-                : lastStarted(tasks(state, service, task)).filter(last -> last.getRevision() == task.getRevision());
-        if (known.isEmpty()) {
+        if (!isPrepared(task)) {
             return Optional.of(Explained.NONE);
         }
-        return Server.of(state, known.get()).stream()
-                .flatMap(_ -> sharers.stream())
-                .flatMap(sharer -> against(state, service, known.get(), sharer).stream())
+        var server = Server.of(state, task);
+        if (server.isEmpty() || server.equals(former.flatMap(one -> Server.of(state, one)))) {
+            return Optional.empty();
+        }
+        return sharers.stream()
+                .flatMap(sharer -> against(state, service, task, sharer).stream())
                 .findFirst();
     }
 
     private static Optional<Explained> against(ClusterState state, Service service, Task task, Sharer sharer) {
         var other = sharer.service();
-        var name = sharer.data().name();
+        var data = sharer.data();
         var all = tasks(state, other, task);
         var wanted = all.stream().filter(one -> !TaskStates.stopRequested(one)).toList();
+        var server = Server.of(state, task);
+        Predicate<Task> runsIt = one -> Server.of(state, one).equals(server);
         var same = Stream.concat(wanted.stream(), lastStarted(all).stream())
-                .filter(one -> one.getNodeId().equals(task.getNodeId())
-                        || sharer.data().isShared(task))
-                .filter(one -> Server.of(state, one).equals(Server.of(state, task)))
+                .filter(runsIt)
                 .toList();
-        var own = tasks(state, service, task).stream()
-                .filter(one -> Server.of(state, one).equals(Server.of(state, task)))
-                .toList();
-        if (!wanted.isEmpty()
+        var own = tasks(state, service, task).stream().filter(runsIt).toList();
+        boolean mayComeHere = GlobalWriters.mayRunOn(state, other, task.getNodeId());
+        boolean sameFiles = data.isShared(task)
+                || wanted.stream()
+                        .anyMatch(one -> one.getNodeId().isEmpty()
+                                ? mayComeHere
+                                : one.getNodeId().equals(task.getNodeId()));
+        if (sameFiles
+                && !wanted.isEmpty()
                 && !same.isEmpty()
                 && (same.stream().anyMatch(RivalWriters::isToRun) || comesFirst(other, same, service, own))) {
             return Optional.of(Explained.of(
                     Code.SECOND_WRITER,
-                    name,
-                    Names.of(other) + " runs the same server on "
-                            + sharer.data().title()
-                            + ", and two of them can destroy its files; give one of them other data, or remove one;"
+                    data.name(),
+                    Names.of(other) + " runs the same server on " + data.title()
+                            + ", and two of them can destroy its files; give one of them other data, or stop or remove one;"
                             + " if the program is made for it, label the service " + VolumeLabels.WRITERS.key()
                             + "=several"));
         }
-        return wanted.stream()
-                .filter(one -> isToRun(one) && isUnknown(state, one, task))
-                .findFirst()
-                .map(_ -> Explained.of(
-                        Code.VOLUME_HELD,
-                        name,
-                        "waiting until " + Names.of(other) + ", which also writes to "
-                                + sharer.data().title() + ", is prepared"));
+        boolean undecided = lastStarted(all).isEmpty()
+                && lastStarted(own).isEmpty()
+                && wanted.stream().anyMatch(one -> mayStartUnchecked(state, one, task))
+                && sameFiles;
+        var text = "waiting until " + Names.of(other) + ", which also writes to " + data.title() + ", is prepared";
+        return undecided ? Optional.of(Explained.of(Code.VOLUME_HELD, data.name(), text)) : Optional.empty();
     }
 
     /** The one that has run last keeps the data. If neither has run, the older service gets it. */
@@ -147,9 +156,10 @@ public final class RivalWriters {
         return byRun == 0 ? byAge.compare(one, other) < 0 : byRun > 0;
     }
 
-    /** A task that was created before its data was shared starts without asking. One that needs another service cannot be awaited. */
-    private static boolean isUnknown(ClusterState state, Task other, Task task) {
-        return !isPrepared(other)
+    /** A task that was created before its data was shared starts at once. If it needs another service, waiting for it could deadlock. */
+    private static boolean mayStartUnchecked(ClusterState state, Task other, Task task) {
+        return isToRun(other)
+                && !isPrepared(other)
                 && !Explained.of(other).is(Code.WAITS_FOR_SERVICE, Code.SERVICE_FAILED, Code.SERVICE_UNAVAILABLE)
                 && imageName(state, other).equals(imageName(state, task));
     }
@@ -167,7 +177,7 @@ public final class RivalWriters {
     }
 
     private static Optional<Task> lastStarted(Collection<Task> tasks) {
-        return tasks.stream().filter(SlotVolumes::hasStarted).max(Comparator.comparing(TaskTimes::created));
+        return tasks.stream().filter(SlotVolumes::hasRun).max(Comparator.comparing(TaskTimes::created));
     }
 
     private static boolean isPrepared(Task task) {

@@ -65,6 +65,11 @@ public final class SlotVolumes {
                 && task.getStatus().getState() != TaskState.TASK_REJECTED;
     }
 
+    /** The same as a fact: a task that has ended may only have waited. */
+    public static boolean hasRun(Task task) {
+        return hasStarted(task) && (!TaskStates.ended(task) || task.getStatus().getStartingAt() != 0);
+    }
+
     /** Any other task says where the data was, not where it is. */
     public static boolean runs(ClusterState state, Task task) {
         return TaskStates.active(task)

@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view.task;
 
+import dev.muster.api.Explained;
+import dev.muster.api.Reason.Code;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.service.TaskStates;
@@ -15,6 +17,9 @@ public record TaskMark(Mark mark, String word) {
     public static TaskMark of(Task task) {
         if (TaskStates.unhealthy(task) && !task.getAwaitsNode()) {
             return new TaskMark(Mark.WARN, "unhealthy");
+        }
+        if (TaskStates.active(task) && Explained.of(task).is(Code.SECOND_WRITER, Code.WRONG_DATA)) {
+            return new TaskMark(Mark.WARN, "waiting");
         }
         return switch (task.getStatus().getState()) {
             case TASK_RUNNING ->
