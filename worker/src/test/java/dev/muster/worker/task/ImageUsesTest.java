@@ -3,6 +3,7 @@ package dev.muster.worker.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.ImageUse;
 import dev.muster.api.Mount;
 import dev.muster.worker.runtime.ImageConfig;
 import java.util.List;
@@ -14,96 +15,78 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ImageUsesTest {
-    private static ImageConfig image(String entrypoint, String cmd) {
-        var env = List.of("PATH=/data/bin:/bin", "PGDATA=/data/pg", "TOKEN=hidden");
+    private static final ImageConfig POSTGRES =
+            image("postgres", Set.of("/data"), "", "PATH=/data/bin:/bin", "PGDATA=/data/pg", "TOKEN=hidden");
+
+    private static ImageConfig image(String cmd, Set<String> volumes, String directory, String... env) {
         return new ImageConfig(
                 "linux",
                 "amd64",
-                words(entrypoint),
-                words(cmd),
-                env,
+                List.of("entry.sh"),
+                List.of(cmd),
+                List.of(env),
                 "",
-                "",
+                directory,
                 Set.of(),
-                Set.of("/data"),
+                volumes,
                 "",
                 Optional.empty(),
                 Map.of());
     }
 
-    private static List<String> words(String line) {
-        return line.isEmpty() ? List.of() : List.of(line.split(" ", -1));
-    }
-
-    private static ContainerSpec.Builder mounting(String target) {
+    /** The arguments have a bar between them. */
+    private static ContainerSpec.Builder spec(String arguments) {
         return ContainerSpec.newBuilder()
+                .addAllArgs(arguments.isEmpty() ? List.of() : List.of(arguments.split("[|]", -1)))
                 .addMounts(Mount.newBuilder()
                         .setType(Mount.Type.VOLUME)
                         .setSource("rows")
-                        .setTarget(target));
+                        .setTarget("/rows"));
+    }
+
+    private static ImageUse use(ContainerSpec.Builder spec, ImageConfig image) {
+        return ImageUses.of(spec.build(), image, List.of()).orElseThrow();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-                entry.sh | postgres     | ''       | ''                   | true
-                entry.sh | postgres     | ''       | postgres -c a=1      | true
-                entry.sh | postgres     | ''       | -c a=1               | true
-                entry.sh | postgres     | postgres | -c a=1               | true
-                ''       | redis-server | ''       | redis-server /a.conf | true
-                server   | ''           | ''       | ''                   | true
-                entry.sh | postgres     | ''       | pg_dump -U postgres  | false
-                entry.sh | apache2      | /cron.sh | ''                   | false
-                n8n      | ''           | ''       | worker               | false
-                celery   | ''           | ''       | -A app beat          | false
-                entry.sh | node         | ''       | node worker.js       | false
-                ''       | /bin/sh      | ''       | /bin/sh -c work      | false
-                """)
-    void onlyTheImagesOwnCommandIsNamed(String entrypoint, String cmd, String command, String args, boolean own) {
-        var spec = mounting("/data").addAllCommand(words(command)).addAllArgs(words(args));
-
-        var use = ImageUses.of(spec.build(), image(entrypoint, cmd), List.of()).orElseThrow();
-
-        assertThat(use.getOwnCommand().isEmpty()).isEqualTo(!own);
-    }
-
-    @Test
-    void onlyPathsInAVolumeAreReportedOfTheVariables() {
-        var use = ImageUses.of(mounting("/data/").build(), image("", "db"), List.of())
-                .orElseThrow();
-
-        assertThat(use.getVariablesList()).containsExactly("PATH", "PGDATA=/data/pg", "TOKEN");
-        assertThat(use.getTargetsList()).containsExactly("/data/");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'db --password $P', true", "'chown db /data && exec entry.sh db', true", "'sleep 5; dump -U db', false"
+    @CsvSource({
+        "postgres, '', postgres",
+        "postgres, postgres|-c|a=1, postgres",
+        "postgres, -c|a=1, postgres",
+        "postgres, sh|-c|chown db /data && exec entry.sh /usr/bin/postgres, postgres",
+        "redis-server, sh|-ec|redis-server --requirepass $P, redis",
+        "/opt/scripts/postgresql/run.sh, '', postgres",
+        "postgres, pg_dump|-U|postgres, ''",
+        "postgres, sh|-c|sleep 5; pg_dump -U postgres, ''",
+        "redis-server, redis-cli|--latency, ''",
+        "apache2, '', ''"
     })
-    void aLineForAShellCountsAsItsLastCommand(String line, boolean own) {
-        var spec = mounting("/data").addAllArgs(List.of("sh", "-c", line));
-
-        var use = ImageUses.of(spec.build(), image("entry.sh", "db"), List.of()).orElseThrow();
-
-        assertThat(use.getOwnCommand().isEmpty()).isEqualTo(!own);
+    void onlyTheServerOfADatabaseImageIsNamed(String cmd, String arguments, String database) {
+        assertThat(use(spec(arguments), image(cmd, Set.of("/data"), "")).getDatabase())
+                .isEqualTo(database);
     }
 
     @Test
-    void aVariableOrAnArgumentPutsTheDataElsewhere() {
-        for (var spec : List.of(
-                mounting("/rows").addEnv("PGDATA=/rows/pg"),
-                mounting("/rows").addAllArgs(words("db --dir /rows")),
-                mounting("/rows").addAllArgs(words("db --dir=/rows")))) {
-            assertThat(ImageUses.of(spec.build(), image("", "db"), List.of())
-                            .orElseThrow()
-                            .getTargetsList())
-                    .containsExactly("/rows");
+    void onlyVariablesWithAPathInAVolumeAreReported() {
+        assertThat(use(spec(""), POSTGRES).getVariablesList()).containsExactly("PGDATA=/data/pg");
+        assertThat(use(spec(""), POSTGRES).getPathsList()).containsExactly("/data/pg");
+    }
+
+    @Test
+    void theSpecCanSendTheProgramElsewhere() {
+        var redis = image("redis-server", Set.of(), "/data");
+
+        assertThat(use(spec(""), redis).getPathsList()).containsExactly("/data");
+        assertThat(use(spec("").addEnv("PGDATA=/rows/pg"), POSTGRES).getPathsList())
+                .contains("/rows/pg");
+        for (var spec : List.of(spec("--dir|/rows"), spec("--dir=/rows"), spec("").setDir("/rows"))) {
+            assertThat(use(spec, redis).getPathsList()).contains("/rows");
         }
     }
 
     @Test
-    void mountsBesideOrInsideTheVolumeDoNotCount() {
-        assertThat(ImageUses.of(mounting("/database").build(), image("", "db"), List.of()))
-                .isEmpty();
-        assertThat(ImageUses.of(mounting("/data/archive").build(), image("", "db"), List.of()))
+    void nothingIsReportedForAnImageWithoutAVolume() {
+        assertThat(ImageUses.of(spec("").build(), image("nginx", Set.of(), "/rows"), List.of()))
                 .isEmpty();
     }
 }

@@ -4,9 +4,9 @@ import dev.muster.api.Consequence;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.volume.ImageVariables;
 import dev.muster.api.volume.NestedMounts;
 import dev.muster.manager.service.volume.DataPlaces;
-import dev.muster.manager.service.volume.ImageVariables;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +34,9 @@ record DataPaths(ClusterState before, ServiceChange change) {
     /** A change that has not reached the task yet can be undone. */
     private Stream<Consequence> moved(Task last) {
         var image = last.getStatus().getContainer().getImageUse();
-        var were = ImageVariables.paths(image, container(change.before()));
-        var are = ImageVariables.paths(image, container(change.after()));
-        return ImageVariables.paths(image, before.revision(last).getTask().getContainer()).entrySet().stream()
+        var were = ImageVariables.of(image, container(change.before()));
+        var are = ImageVariables.of(image, container(change.after()));
+        return ImageVariables.of(image, before.revision(last).getTask().getContainer()).entrySet().stream()
                 .filter(used -> !Objects.equals(were.get(used.getKey()), are.get(used.getKey())))
                 .flatMap(used -> moved(used.getKey(), used.getValue(), are.getOrDefault(used.getKey(), "")).stream());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.Availability;
+import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.GlobalMode;
 import dev.muster.api.ImageUse;
 import dev.muster.api.MoveVolumeRequest;
@@ -28,9 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RivalWritersTest extends PlaceScenario {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final ImageUse SERVER = ImageUse.newBuilder()
-            .addTargets("/data")
-            .setOwnCommand("postgres")
-            .addVariables("LANG")
+            .addPaths("/data")
+            .setDatabase("postgres")
             .addVariables("PGDATA=/data")
             .build();
 
@@ -38,7 +38,13 @@ class RivalWritersTest extends PlaceScenario {
         cluster.agents()
                 .using("postgres", SERVER)
                 .using("pgvector", SERVER)
-                .using("tool", SERVER.toBuilder().clearOwnCommand().build());
+                .using("tool", SERVER.toBuilder().clearDatabase().build())
+                .using(
+                        "postgres:below",
+                        SERVER.toBuilder().setPaths(0, "/data/other").build())
+                .using(
+                        "postgres:elsewhere",
+                        SERVER.toBuilder().setPaths(0, "/pg").build());
     }
 
     private static ServiceSpec.Builder spec(String name, String image, String... variables) {
@@ -68,7 +74,7 @@ class RivalWritersTest extends PlaceScenario {
         if (secondsBetween > 0) {
             storage.run(Duration.ofSeconds(secondsBetween));
         }
-        cluster.create(spec("db2", "postgres", "POSTGRES_DB=other", "PGDATA=/data"));
+        cluster.create(spec("db2", "postgres", "POSTGRES_DB=other", "ROLE=replica"));
 
         assertThat(writers()).containsExactly("db");
         assertThat(Health.NONE
@@ -105,10 +111,10 @@ class RivalWritersTest extends PlaceScenario {
     }
 
     @Test
-    void otherProgramsAndOtherSettingsOfTheImageShareTheData() {
+    void otherProgramsAndOtherDirectoriesShareTheData() {
         cluster.create(spec("db", "postgres"));
-        cluster.create(spec("other-directory", "postgres", "PGDATA=/data/other"));
-        cluster.create(spec("cron", "postgres", "APP_ROLE=cron"));
+        cluster.create(spec("other-directory", "postgres:below"));
+        cluster.create(spec("cron", "tool", "CRON=true"));
         cluster.create(spec("worker", "tool"));
         cluster.create(spec("worker2", "tool", "QUEUE=mail"));
         cluster.create(spec("web", "nginx"));
@@ -130,6 +136,46 @@ class RivalWritersTest extends PlaceScenario {
         cluster.crash(storage.task("db-node3"));
 
         assertThat(writers()).containsExactly("db-node3");
+    }
+
+    @Test
+    void theSameFilesAtAnotherPathAreTheSameData() {
+        storage.deploy(spec("db", "postgres"));
+        var other = spec("other", "postgres:elsewhere");
+        other.getTaskBuilder().getContainerBuilder().getMountsBuilder(0).setTarget("/pg");
+        storage.deploy(other);
+
+        assertThat(writers()).containsExactly("db");
+    }
+
+    @Test
+    void aLeftOverLabelStartsNoSecondDatabase() {
+        storage.deploy(spec("db", "postgres"));
+        var copy = Specs.labelled(spec("copy", "postgres"), "muster.accept", "rows");
+
+        cluster.control()
+                .services()
+                .create(CreateServiceRequest.newBuilder().setSpec(copy).build());
+
+        assertThat(writers()).containsExactly("db");
+    }
+
+    @Test
+    void theServiceThatHadTheDataGetsItAgainAfterARemoval() {
+        storage.deploy(spec("db", "postgres"));
+        storage.deploy(spec("copy", "pgvector"));
+        cluster.remove("copy");
+        cluster.remove("db");
+        assertThat(writers()).isEmpty();
+
+        cluster.agents().stuck(task -> task.getServiceName().equals("db"));
+        cluster.create(spec("copy", "pgvector"));
+        cluster.create(spec("db", "postgres"));
+        assertThat(writers()).isEmpty();
+        cluster.agents().stuck(_ -> false);
+        cluster.resumeAgent(storage.task("db").getNodeId());
+
+        assertThat(writers()).containsExactly("db");
     }
 
     @Test

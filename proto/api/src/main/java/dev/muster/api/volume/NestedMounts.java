@@ -40,6 +40,13 @@ public final class NestedMounts {
         return Collections.indexOfSubList(parts(path), parts(directory)) == 0;
     }
 
+    /** The path of the same file in the mount's volume or host directory. The mount must contain it. */
+    public static String inSource(Mount mount, String path) {
+        var inner = parts(path);
+        var below = inner.subList(parts(mount.getTarget()).size(), inner.size());
+        return clean(mount.getVolume().getSubpath() + "/" + String.join("/", below));
+    }
+
     static String clean(String path) {
         return "/" + String.join("/", parts(path));
     }

@@ -78,18 +78,18 @@ public final class ChangeReport {
                 .toList();
         if (!used.isEmpty()) {
             changes.remark("accepted the risk to " + String.join(", ", used));
+            keepAccepted(state, changes);
         }
-        keepAccepted(state, changes);
         var unseen = consequences.stream()
                 .filter(one -> !shown && !used.contains(one.getAccept()))
                 .toList();
         UnseenLosses.update(state, changes, unseen, service -> cause(changes, service));
     }
 
-    /** A writer that was not refused is accepted. Otherwise its tasks would wait for the first one. */
+    /** So that its tasks do not wait for the first writer. A label does not count: it may be left over from another change. */
     private void keepAccepted(ClusterState state, ChangeSetBuilder changes) {
         consequences.stream()
-                .filter(one -> one.getType() == Consequence.Type.SECOND_WRITER)
+                .filter(one -> one.getType() == Consequence.Type.SECOND_WRITER && accepted.contains(one.getAccept()))
                 .collect(Collectors.groupingBy(
                         Consequence::getService, Collectors.mapping(Consequence::getObject, Collectors.toSet())))
                 .forEach((name, names) -> changes.appliedTo(state)

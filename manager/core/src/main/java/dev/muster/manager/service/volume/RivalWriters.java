@@ -1,5 +1,6 @@
 package dev.muster.manager.service.volume;
 
+import dev.muster.api.DataPlace;
 import dev.muster.api.Explained;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -8,7 +9,6 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
-import dev.muster.api.image.ImageReference;
 import dev.muster.api.label.VolumeLabels;
 import dev.muster.api.service.Replicas;
 import dev.muster.api.service.TaskStates;
@@ -20,18 +20,14 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Services may share data, as a web server and its job do. But if two run an image's own command on the same data in its
- * VOLUMEs, they are two servers on one set of files, and one of them waits. Only a node knows the image, so the tasks of
- * services that share data get ready first. Pure.
+ * Services may share data, as a web server and its job do. But if two run the same {@link Server}, one of them waits.
+ * Only a node knows the image, so the tasks of services that share data get ready first. Pure.
  */
 public final class RivalWriters {
     /** Bounds the work for one task, also if thousands of services name the same data. */
@@ -39,33 +35,7 @@ public final class RivalWriters {
 
     private RivalWriters() {}
 
-    /**
-     * What a task runs, and on which data.
-     *
-     * @param program the image's own command, or else all that makes the service an exact copy of another
-     */
-    private record Server(List<Object> program, Map<String, String> variables, Set<List<String>> data) {
-        static Optional<Server> of(ClusterState state, Task task) {
-            var use = task.getStatus().getContainer().getImageUse();
-            var data = DataMount.of(state, task).stream()
-                    .filter(one -> !one.isScratch()
-                            && use.getTargetsList().contains(one.mount().getTarget()))
-                    .map(one -> List.of(one.name(), one.mount().getVolume().getSubpath()))
-                    .collect(Collectors.toSet());
-            var container = state.revision(task).getTask().getContainer();
-            var program = use.getOwnCommand().isEmpty()
-                    ? List.<Object>of(
-                            imageName(state, task),
-                            container.getCommandList(),
-                            container.getArgsList(),
-                            Set.copyOf(container.getEnvList()))
-                    : List.<Object>of(use.getOwnCommand());
-            return Optional.of(new Server(program, ImageVariables.of(use, container), data))
-                    .filter(_ -> !data.isEmpty());
-        }
-    }
-
-    /** Another service with a single task on this data, at the same path. */
+    /** Another service with a single task on this data. */
     private record Sharer(Service service, DataMount data) {}
 
     public static boolean arePossible(ClusterState state, Service service) {
@@ -77,7 +47,8 @@ public final class RivalWriters {
                 .flatMap(data -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, data.name())).values().stream()
                         .limit(MAX_OTHERS)
                         .filter(other -> !other.getId().equals(service.getId()))
-                        .filter(other -> guarded(state, other).anyMatch(its -> its.isAtPlaceOf(data)))
+                        .filter(other ->
+                                guarded(state, other).anyMatch(its -> its.name().equals(data.name())))
                         .map(other -> new Sharer(other, data)));
     }
 
@@ -104,6 +75,7 @@ public final class RivalWriters {
             return Optional.empty();
         }
         return sharers.stream()
+                .filter(sharer -> server.get().isOn(sharer.data()))
                 .flatMap(sharer -> against(state, service, task, sharer).stream())
                 .findFirst();
     }
@@ -115,7 +87,7 @@ public final class RivalWriters {
         var wanted = all.stream().filter(one -> !TaskStates.stopRequested(one)).toList();
         var server = Server.of(state, task);
         Predicate<Task> runsIt = one -> Server.of(state, one).equals(server);
-        var same = Stream.concat(wanted.stream(), lastStarted(all).stream())
+        var same = Stream.concat(wanted.stream(), lastRun(all).stream())
                 .filter(runsIt)
                 .toList();
         var own = tasks(state, service, task).stream().filter(runsIt).toList();
@@ -128,7 +100,7 @@ public final class RivalWriters {
         if (sameFiles
                 && !wanted.isEmpty()
                 && !same.isEmpty()
-                && (same.stream().anyMatch(RivalWriters::isToRun) || comesFirst(other, same, service, own))) {
+                && (same.stream().anyMatch(RivalWriters::isToRun) || comesFirst(state, sharer, same, service, own))) {
             return Optional.of(Explained.of(
                     Code.SECOND_WRITER,
                     data.name(),
@@ -137,23 +109,38 @@ public final class RivalWriters {
                             + " if the program is made for it, label the service " + VolumeLabels.WRITERS.key()
                             + "=several"));
         }
-        boolean undecided = lastStarted(all).isEmpty()
-                && lastStarted(own).isEmpty()
-                && wanted.stream().anyMatch(one -> mayStartUnchecked(state, one, task))
+        boolean undecided = lastRun(all).isEmpty()
+                && lastRun(own).isEmpty()
+                && wanted.stream()
+                        .anyMatch(one -> mayStartUnchecked(state, one, task)
+                                || (isOnItsWay(one) && hasOwned(state, other, data) && !hasOwned(state, service, data)))
                 && sameFiles;
         var text = "waiting until " + Names.of(other) + ", which also writes to " + data.title() + ", is prepared";
         return undecided ? Optional.of(Explained.of(Code.VOLUME_HELD, data.name(), text)) : Optional.empty();
     }
 
-    /** The one that has run last keeps the data. If neither has run, the older service gets it. */
-    private static boolean comesFirst(Service one, List<Task> its, Service other, List<Task> others) {
-        Function<List<Task>, Instant> lastRun =
-                tasks -> lastStarted(tasks).map(TaskTimes::created).orElse(Instant.MIN);
-        int byRun = lastRun.apply(its).compareTo(lastRun.apply(others));
-        var byAge = Comparator.comparing((Service service) ->
-                        Timestamps.instant(service.getMeta().getCreatedAt()))
-                .thenComparing(service -> Names.of(service));
-        return byRun == 0 ? byAge.compare(one, other) < 0 : byRun > 0;
+    /** The one that has run last keeps the data, also under the same name before a removal. Otherwise the older service gets it. */
+    private static boolean comesFirst(
+            ClusterState state, Sharer sharer, List<Task> its, Service service, List<Task> own) {
+        Function<Service, Instant> ran = one ->
+                lastRun(one.equals(service) ? own : its).map(TaskTimes::created).orElse(Instant.MIN);
+        var order = Comparator.comparing(ran, Comparator.reverseOrder())
+                .thenComparing(one -> !hasOwned(state, one, sharer.data()))
+                .thenComparing(one -> Timestamps.instant(one.getMeta().getCreatedAt()))
+                .thenComparing(one -> Names.of(one));
+        return order.compare(sharer.service(), service) < 0;
+    }
+
+    private static boolean hasOwned(ClusterState state, Service service, DataMount data) {
+        var owner = new VolumeOwner(Names.of(service), "").text();
+        return Stream.concat(
+                        VolumeRecords.named(state, data.name()).flatMap(volume -> volume.getOwnersList().stream()),
+                        DataPlaces.named(state, data.name()).limit(MAX_OTHERS).map(DataPlace::getOwner))
+                .anyMatch(owner::equals);
+    }
+
+    private static boolean isOnItsWay(Task task) {
+        return !isPrepared(task) && Explained.of(task).is(Code.NONE);
     }
 
     /** A task that was created before its data was shared starts at once. If it needs another service, waiting for it could deadlock. */
@@ -161,12 +148,7 @@ public final class RivalWriters {
         return isToRun(other)
                 && !isPrepared(other)
                 && !Explained.of(other).is(Code.WAITS_FOR_SERVICE, Code.SERVICE_FAILED, Code.SERVICE_UNAVAILABLE)
-                && imageName(state, other).equals(imageName(state, task));
-    }
-
-    private static String imageName(ClusterState state, Task task) {
-        return ImageReference.nameOf(
-                state.revision(task).getTask().getContainer().getImage());
+                && Server.imageName(state, other).equals(Server.imageName(state, task));
     }
 
     /** Of a global service, those on the node of this task. */
@@ -176,7 +158,7 @@ public final class RivalWriters {
                 : state.tasksByService(service.getId());
     }
 
-    private static Optional<Task> lastStarted(Collection<Task> tasks) {
+    private static Optional<Task> lastRun(Collection<Task> tasks) {
         return tasks.stream().filter(SlotVolumes::hasRun).max(Comparator.comparing(TaskTimes::created));
     }
 
