@@ -74,7 +74,7 @@ if [ "$(id -u)" = 0 ]; then
         export POSTGRES_PASSWORD="$password"
     fi
     # shellcheck disable=SC2016 # expanded by the new shell
-    exec su -s /bin/sh postgres -c 'exec "$0" "$@"' /usr/local/bin/docker-entrypoint.sh "$@"
+    exec su -s /bin/sh postgres -c 'exec "$0" "$@"' -- /usr/local/bin/docker-entrypoint.sh "$@"
 fi
 [ -s "$PGDATA/PG_VERSION" ] || make_cluster
 unset POSTGRES_PASSWORD
