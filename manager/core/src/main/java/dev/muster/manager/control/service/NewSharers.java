@@ -42,7 +42,7 @@ public final class NewSharers {
 
         public String warning() {
             return "service " + Names.of(spec) + " now shares volume " + own.getSource() + " with " + Names.of(other)
-                    + (own.getReadOnly() || theirs.getReadOnly() ? "" : ", and both write to it");
+                    + (own.getReadOnly() || theirs.getReadOnly() ? "" : ", and both can write to it");
         }
     }
 

@@ -50,7 +50,7 @@ class RenameTest {
         assertThat(deploy(false, database, second))
                 .singleElement()
                 .asString()
-                .startsWith("service shop_tool now shares volume shop_db with shop_db, and both write");
+                .startsWith("service shop_tool now shares volume shop_db with shop_db, and both can write");
         assertThat(deploy(false, database, second)).isEmpty();
         assertThat(deploy(false, service("shop_dump", "restic", "/data"))).hasSize(2);
     }
